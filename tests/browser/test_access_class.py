@@ -370,6 +370,7 @@ def test_a_teacher_is_asked_to_describe_each_image(open_page, served):
     files = [
         {"name": f"the log {n}.png", "mimeType": "image/png", "buffer": picture(n)} for n in ("red", "blue")
     ]
+    press(page, "Add a part at the end")
     page.get_by_label("Add slides from images").set_input_files(files)
     first = page.get_by_label("Description of the image").first
     expect(first).to_be_focused()
@@ -377,18 +378,19 @@ def test_a_teacher_is_asked_to_describe_each_image(open_page, served):
     expect(page.locator(".pl-undescribed")).to_contain_text("2 images have no description")
     page.keyboard.type("Three logs of different lengths")
     expect(page.locator(".pl-undescribed")).to_contain_text("1 image has")
-    press(page, "Move part 2 up")
+    press(page, "Move part 2 earlier")
     wait_to_hear(page, "Part 2 is now part 1.")
-    expect(page.get_by_role("button", name="Move part 1 up")).to_be_focused()
+    expect(page.get_by_role("button", name="Move part 1 earlier")).to_be_focused()
     check_reflow(page)
 
+    press(page, "More")
     with page.expect_download() as saved:
         press(page, "Save as a file")
     page.goto(f"{served.address}/plans")
     expect(page.locator("#file")).to_be_enabled()
     page.locator("#file").set_input_files(saved.value.path())
     expect(first).to_have_value("Three logs of different lengths")
-    page.locator(".pl-mine .primary").click()
+    page.locator(".fs-bar .primary").click()
     expect(page.locator(".k-slide-image")).to_have_attribute("alt", "Three logs of different lengths")
     wait_to_hear(page, "Image: Three logs of different lengths.")
 

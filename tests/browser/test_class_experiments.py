@@ -11,6 +11,7 @@ from tests.browser.hands import Hands
 from tests.browser.held import CONTEXT, PLAYHEAD, Held, crash, on_plan, on_room
 from tests.browser.pages import QUIET
 from tests.browser.sizes import LAPTOP, PHONE
+from tests.browser.test_evening import go_to_screen
 from tests.released.stored import EXPERIMENTS, HERE
 from tests.serving import wait_until
 from tests.teach.classes.test_plan import packed
@@ -68,11 +69,11 @@ def paste_into_plan(open_page, served, link):
     plan = {"version": 1, "title": {"en": "Mine"}, "parts": [END]}
     key = served.http.post("/api/plans", json={"plan": plan}).json()["key"]
     lead = open_page(f"/plan#{key}", LAPTOP, ready=False, script=QUIET, motion="reduce")
-    lead.locator(".pl-part").wait_for()
+    lead.locator(".fs-card").wait_for()
     lead.evaluate(PASTE, f"Look at this: {served.address}{link}.")
-    lead.locator(".pl-experiment").get_by_label("Title · English").fill("Who has x=8?")
-    expect(lead.locator(".pl-experiment .pl-said").first).to_be_visible()
-    lead.get_by_role("button", name="Move part 2 up").click()
+    lead.locator(".fs-pane[data-kind=experiment]").get_by_label("Title").fill("Who has x=8?")
+    expect(lead.locator(".pl-fields .fs-help").first).to_be_visible()
+    lead.get_by_role("button", name="Move part 2 earlier").click()
     lead.get_by_role("button", name="Teach it now").click()
     lead.wait_for_selector(".informed .node", state="attached")
     return Held(open_page, served, lead)
@@ -148,8 +149,7 @@ def test_the_teachers_own_question_is_asked_in_the_plan_and_on_the_spot(open_pag
     press(lead, "Show the same run again")
     expect(wall.locator(".k-results")).to_be_visible()  # it has kept its votes
     assert len(held.session.state.questions) == 1
-    lead.get_by_role("button", name="Storyboard").click()
-    lead.locator('[data-screen="1/before/0"]').get_by_role("button", name="Go here").click()
+    go_to_screen(lead, "1/before/0")
     expect(caption(wall)).to_contain_text("c1 sends x=8")
     for _ in range(2):
         press(lead, "Next sentence")
@@ -245,8 +245,7 @@ def test_without_a_ready_question_no_vote_is_offered(open_page, served):
     held = on_plan(open_page, served, {"kind": "experiment", "minutes": 5, "moment": moment}, END)
     lead = held.lead
     lead.keyboard.press("PageDown")
-    lead.get_by_role("button", name="Storyboard").click()
-    lead.locator('[data-screen="0/pose"]').get_by_role("button", name="Go here").click()
+    go_to_screen(lead, "0/pose")
     press(lead, "Go on")
     expect(lead.get_by_role("button", name="Ask your own")).to_be_visible()
     wait_until(lambda: held.branch.story.steps)
@@ -296,9 +295,11 @@ def test_a_pasted_link_fills_the_empty_experiment_and_shows_its_key(open_page, s
     plan = {"version": 1, "title": {"en": "Mine"}, "parts": [END]}
     key = served.http.post("/api/plans", json={"plan": plan}).json()["key"]
     page = open_page(f"/plan#{key}", LAPTOP, ready=False, script=QUIET, motion="reduce")
+    page.locator(".fs-add").click()
     page.get_by_role("button", name="Experiment").click()
+    page.locator("#fs-chosen").click()  # a link may be pasted anywhere
     page.evaluate(PASTE, f"{served.address}/open?show=raft#e={ON_ONE_FOLLOWER}")
-    expect(page.get_by_label("Title · English").last).to_have_value(re.compile("reaches only n4"))
-    expect(page.locator(".pl-part.pl-experiment")).to_have_count(1)
+    expect(page.locator(".fs-pane").get_by_label("Title")).to_have_value(re.compile("reaches only n4"))
+    expect(page.locator(".fs-card[data-kind=experiment]")).to_have_count(1)
     expect(page.locator(".pl-ready p").first).to_contain_text("Will x=8 survive?")
     expect(page.locator(".pl-ready .right")).to_contain_text("timing decides")

@@ -24,10 +24,10 @@ def test_share_adds_an_experiment_to_a_new_plan_and_then_to_the_same(open_page, 
         page = opened.value
         expect(page.locator("#adding")).to_contain_text("reaches only n4")
         page.locator("#adding").get_by_role("button", name=choice).click()
-        expect(page.get_by_text("Saved")).to_be_visible()
+        expect(page.get_by_text("Saved.", exact=True)).to_be_visible()
         page.reload()
-        expect(page.locator(".pl-part.pl-experiment")).to_have_count(count)
-        expect(page.locator(".pl-part")).to_have_count(count)
+        expect(page.locator(".fs-card[data-kind=experiment]")).to_have_count(count)
+        expect(page.locator(".fs-card")).to_have_count(count)
     page.get_by_role("button", name="Teach it now").click()
     page.wait_for_selector(".informed .node", state="attached")
     assert len(Held(open_page, served, page).session.state.parts) == 2

@@ -42,8 +42,21 @@ def editor_of(open_page: OpenPage, served: Served, *parts: dict[str, Any]) -> Pa
     plan = {"version": 1, "title": {"en": "Evening"}, "parts": parts}
     key = served.http.post("/api/plans", json={"plan": plan}).json()["key"]
     page = open_page(f"/plan#{key}", ready=False, motion="reduce")
-    page.locator(".pl-part").first.wait_for()
+    page.locator(".fs-card").first.wait_for()
     return page
+
+
+def choose_part(page: Page, index: int) -> Locator:
+    """Choose a card of the filmstrip, and return what stands beside the cards."""
+    page.locator(".fs-card").nth(index).click()
+    return page.locator(".fs-pane")
+
+
+def go_to_screen(lead: Page, screen: str) -> None:
+    """Jump to a screen from the desk's overview."""
+    lead.get_by_role("button", name="Storyboard").click()
+    row = choose_part(lead, int(screen.partition("/")[0])).locator(f'[data-screen="{screen}"]')
+    row.get_by_role("button", name="Go here").click()
 
 
 def drop(page: Page, **files: tuple[str, bytes]) -> None:
@@ -64,24 +77,24 @@ def test_a_deck_is_dropped_ordered_saved_and_opened_again(
     page = editor_of(open_page, served, {"kind": "break", "minutes": 5})
     large, small = ("image/png", picture("red", size=(4000, 2000))), ("image/jpeg", picture("teal", "JPEG"))
     drop(page, Slide1=small, Drawing=("image/svg+xml", b"<svg/>"))
-    expect(page.locator(".pl-deck")).to_contain_text("Drawing cannot be used as a slide")
-    expect(page.locator(".pl-part")).to_have_count(1)
+    expect(page.locator(".pl-problem")).to_contain_text("Drawing cannot be used as a slide")
+    cards = page.locator(".fs-card")
+    expect(cards).to_have_count(1)
     drop(page, Slide10=large, Slide2=small)
-    labels = page.get_by_label("Description of the image")
-    expect(labels).to_have_count(2)
-    assert [it.input_value() for it in labels.all()] == ["", ""]
-    page.locator(".pl-handle").last.drag_to(
-        page.locator(".pl-part").first, target_position={"x": 200, "y": 4}
-    )
-    expect(page.locator(".pl-part h2")).to_have_text(["Slide", "Break", "Slide"])
-    page.get_by_label("Position of part 2").fill("3")
-    page.keyboard.press("Enter")
-    expect(page.locator(".pl-part h2")).to_have_text(["Slide", "Slide", "Break"])
-    page.get_by_role("button", name="Add text").last.click()
-    page.get_by_label("Text in Markdown · English").fill("# Terms <img src=x>")
-    expect(page.locator(".pl-preview h1")).to_have_text("Terms <img src=x>")
+    expect(cards).to_have_count(3)
+    expect(page.get_by_label("Description of the image")).to_be_focused()
+    cards.last.drag_to(cards.first, target_position={"x": 4, "y": 20})
+    expect(page.locator(".fs-title")).to_have_text(["Slide", "Break", "Slide"])
+    cards.first.press("Delete")
+    expect(page.get_by_text("Saved.", exact=True)).to_be_visible()  # the server has deleted its image
+    page.get_by_role("button", name="Undo").click()
+    expect(cards).to_have_count(3)
+    choose_part(page, 2).get_by_role("button", name="Add text").click()
+    page.get_by_label("Text in Markdown").fill("# Terms <img src=x>")
+    expect(page.locator(".fs-slide h1")).to_have_text("Terms <img src=x>")
     check_looks(page, (PHONE, "dark"), (WIDE, ""))
 
+    page.get_by_role("button", name="More").click()
     with page.expect_download() as download:
         page.get_by_role("button", name="Save as a file").click()
     download.value.save_as(file := tmp_path / "plan.json")
@@ -91,7 +104,7 @@ def test_a_deck_is_dropped_ordered_saved_and_opened_again(
     images = json.loads(file.read_text(encoding="utf-8"))["images"]
     assert [served.http.get(f"/api/images/{id}").status_code for id in images] == [404, 404]
     page.locator("#file").set_input_files(file)
-    expect(page.locator(".pl-picture img").first).to_have_js_property("naturalWidth", 1920)
+    expect(page.locator(".fs-card img").first).to_have_js_property("naturalWidth", 1920)
 
 
 @pytest.mark.slow
@@ -208,7 +221,8 @@ def test_homework_from_another_device_and_the_class_afterwards(open_page: OpenPa
     easy = QUESTION | {"text": {"en": "An easy one?"}, "truth": "0"}
     lead = editor_of(open_page, served, LESSON | {"from": "votes", "to": "votes"}, easy, QUESTION)
     editor = lead.url
-    expect(lead.locator(".pl-when > span")).to_have_text(["at 0 min", "at 9 min", "at 11 min"])
+    expect(choose_part(lead, 2).locator(".fs-begins")).to_have_text("at 11 min")
+    lead.get_by_role("button", name="More").click()
     expect(lead.locator(".pl-home")).to_contain_text("lessons become homework")
     lead.get_by_role("button", name="Teach it now").click()
     lead.locator(".k-top").wait_for()
@@ -238,6 +252,8 @@ def test_homework_from_another_device_and_the_class_afterwards(open_page: OpenPa
 
     for address, classes in ((f"{served.address}/teach", "#classes li"), (editor, ".taught-classes li")):
         lead.goto(address)
+        if address == editor:
+            lead.get_by_role("button", name="Classes and more").click()
         expect(lead.locator(classes).first).to_contain_text("2 students")
     lead.locator(".taught-classes a").click()
     expect(lead.locator(".k-grid thead th")).to_contain_text(["Students", "Q1", "Q2", "Q3", "C1"])

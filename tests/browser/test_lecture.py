@@ -7,7 +7,7 @@ from app.teach.classes.events import LEAD, Ask, Present
 from app.texts import full_catalogue
 from tests.browser.held import CRASHED, on_plan
 from tests.browser.pages import barriers
-from tests.browser.test_evening import editor_of
+from tests.browser.test_evening import editor_of, go_to_screen
 from tests.serving import wait_until
 
 TEXTS = full_catalogue("en")
@@ -24,15 +24,13 @@ def test_a_lecture_is_previewed_changes_its_room_and_goes_on_next_week(open_page
     held = on_plan(open_page, served, RAFT, COMMIT)
     lead, wall = held.lead, held.projector(script=COUNTING_LOCKS)
     click(wall, "class.full-screen")
-    click(lead, "class.storyboard")
-    click(lead.locator('[data-screen="0/heartbeats/0"]'), "storyboard.jump")
+    go_to_screen(lead, "0/heartbeats/0")
     expect(lead.locator("#k-lesson")).to_contain_text("Step 2")
     coming = lead.locator(".k-preview .sb-words").inner_text()
     lead.keyboard.press("PageDown")
     expect(wall.locator(".k-caption")).to_have_text(coming)
 
-    click(lead, "class.storyboard")
-    click(lead.locator('[data-screen="0/majority/solution"]'), "storyboard.jump")
+    go_to_screen(lead, "0/majority/solution")
     expect(wall.locator(".k-solution")).to_be_visible()
     expect(wall.locator('[data-node="n1"]')).to_have_class(CRASHED)
     lead.keyboard.press("PageDown")
@@ -49,14 +47,14 @@ def test_a_lecture_is_previewed_changes_its_room_and_goes_on_next_week(open_page
 
 
 @pytest.mark.slow
-def test_a_storyboard_changes_its_plan_and_prints_what_is_left(open_page, served):
+def test_the_editor_changes_its_plan_and_prints_what_is_left(open_page, served):
     page = editor_of(open_page, served, RAFT | {"to": "heartbeats"})
-    click(page, "class.storyboard")
     question = page.locator('[data-screen="0/votes/vote"] .sb-words').inner_text()
     click(page.locator('[data-screen="0/votes/0"]'), "storyboard.note")
     page.keyboard.type("Speak slowly")
     page.locator('[name="votes/vote"]').uncheck()
-    expect(page.locator(".sb-total")).to_contain_text("0 votes")
+    expect(page.locator(".fs-total")).to_contain_text("0 votes · Saved.")
+    expect(page.locator(".pl-minutes input")).not_to_have_value(str(RAFT["minutes"]))
     assert not barriers(page)
     key = {"Authorization": f"Bearer {page.url.partition('#')[2]}"}
     [part] = served.http.get("/api/plan", headers=key).json()["parts"]

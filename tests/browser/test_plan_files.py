@@ -45,7 +45,7 @@ def test_a_plan_with_a_mistake_is_refused_with_its_cause(browser, served):
         # With these, the file is larger than a request may be.
         unused = "".join(f'"{n}": "{b64encode(large).decode()}",' for n in range(4))
         pick(whole.replace('"images": {', '"images": {' + unused))
-        expect(page.locator(".pl-picture img")).to_have_js_property("naturalWidth", 16)
+        expect(page.locator(".fs-card img")).to_have_js_property("naturalWidth", 16)
 
 
 LENIENT = """{
@@ -59,12 +59,12 @@ LENIENT = """{
 def test_an_image_that_is_cut_off_is_no_slide(open_page, served):
     page = editor_of(open_page, served, SLIDE)
     drop(page, **{"notes.png": ("image/png", b"%PDF-1.7")})
-    expect(page.locator(".pl-deck")).to_contain_text("is not really an image file")
+    expect(page.locator(".pl-problem")).to_contain_text("is not really an image file")
     page.evaluate(f"() => {LENIENT}")
     for count, kind in enumerate(("PNG", "JPEG", "WEBP", "GIF", "BMP"), 1):
         file = io.BytesIO()
         Image.effect_noise((40, 30), 50).save(file, kind, exif=b"Exif\0\0" + picture(kind="JPEG"))
         drop(page, **{kind: ("image/png", file.getvalue()[:-100])})
-        expect(page.locator(".pl-deck")).to_contain_text(f"{kind} is incomplete")
+        expect(page.locator(".pl-problem")).to_contain_text(f"{kind} is incomplete")
         drop(page, **{kind: ("image/png", file.getvalue())})  # its content counts, not its name
-        expect(page.locator(".pl-picture img")).to_have_count(count)
+        expect(page.locator(".fs-card img")).to_have_count(count)

@@ -36,7 +36,7 @@ def test_the_key_and_the_translation_stay_with_their_choice(open_page, served):
     labelled(page, "plan.choice.remove", number=2).click()
     page.get_by_role("textbox", name="Choice 3").first.fill("3")
     for ask in ("number", "choices"):
-        labelled(page, "plan.answers").select_option(ask)
+        page.get_by_role("combobox", name=TEXTS["plan.answers"]).select_option(ask)
     [part] = stored_parts(page, served)
     assert (part["choices"], part["truth"]) == ([{"en": "One"}, WORDS[2], {"en": "3", "zh": "三"}], "2")
     labelled(page, "plan.choice.remove", number=3).click()
@@ -74,12 +74,6 @@ def test_a_key_without_a_text_is_reported_and_not_shown(modules):
       return [shown, ...reported];
     """)
     assert found == ["lead up", "No text for the key class.screen.lead-up"]
-
-
-def test_the_storyboard_names_a_scenario(open_page, served):
-    page = editor_of(open_page, served, {"kind": "scenario", "minutes": 5, "scenario": "10-leader-crash"})
-    press(page, "Storyboard")
-    expect(page.locator(".sb-part h3")).to_contain_text("leader")
 
 
 @pytest.mark.slow

@@ -10,6 +10,7 @@ from playwright.sync_api import expect
 
 from tests.browser.conftest import PHONE, PROJECTOR, WIDE, OpenPage
 from tests.browser.pages import check_looks
+from tests.browser.test_evening import choose_part
 from tests.serving import Served
 
 PLAN: dict[str, Any] = {
@@ -49,7 +50,7 @@ def test_a_short_plan_from_its_editor_to_the_last_part(open_page: OpenPage, serv
     lead = open_page(f"/plan#{key}")
     first = lead.locator(".pl-two option:checked").first
     expect(first).to_contain_text("2 · c1 asks to move 1000")
-    lead.get_by_label("What to ask about · English").fill("What is <b>unclear</b>?")
+    choose_part(lead, 2).get_by_label("What to ask about").fill("What is <b>unclear</b>?")
     expect(lead.get_by_text("Saved.", exact=True)).to_be_visible()
     check_looks(lead, (PHONE, "dark"), (WIDE, ""))
     lead.get_by_role("button", name="Teach it now").click()
@@ -118,22 +119,3 @@ def test_a_short_plan_from_its_editor_to_the_last_part(open_page: OpenPage, serv
     expect(ada.locator(".k-mine")).to_contain_text("Your answer: All")
     expect(ada.locator(".k-home")).to_contain_text("Raft: electing a leader")
     check_looks(ada, (PHONE, ""))
-
-
-def test_a_scenario_is_found_by_its_protocol_and_words(open_page: OpenPage, served: Served) -> None:
-    part = {"kind": "scenario", "minutes": 5, "scenario": "10-leader-crash"}
-    key = served.http.post("/api/plans", json={"plan": PLAN | {"parts": [part]}}).json()["key"]
-    lead = open_page(f"/plan#{key}", ready=False)
-    lead.get_by_role("button", name="Choose another").click()
-    protocol = lead.get_by_role("combobox", name="Protocol")
-    expect(protocol).to_have_value("raft")
-    protocol.select_option("2pc")
-    lead.get_by_role("searchbox", name="Search").fill("votes NO")
-    found = lead.locator(".pl-shelf button")
-    expect(found.filter(has_text="One votes no")).to_be_visible()
-    expect(found.first.locator(".h-still circle").first).to_be_visible()
-    found.filter(has_text="One votes no").click()
-    expect(lead.locator(".pl-chosen b")).to_have_text("One votes no")
-    expect(lead.get_by_text("Saved.", exact=True)).to_be_visible()
-    kept = served.http.get("/api/plan", headers={"Authorization": f"Bearer {key}"}).json()
-    assert "20-one-votes-no" in str(kept)

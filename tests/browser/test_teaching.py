@@ -221,7 +221,7 @@ def test_a_plan_made_under_the_computers_other_name_is_one_link_away(
     page = open_page("/healthz", ready=False)
     page.goto(f"{served.address.replace('127.0.0.1', 'localhost')}/plans")
     press(page, "New plan")
-    page.locator(".pl-link").wait_for()
+    page.locator(".fs-bar").wait_for()
     page.evaluate("localStorage.clear()")  # the cookie alone lists the plan
     page.goto(f"{served.address}/teach")
     page.locator("#empty summary").click()
@@ -234,7 +234,7 @@ def test_a_plan_made_under_the_computers_other_name_is_one_link_away(
 def test_earlier_classes_and_plans_join_the_link_with_one_press(open_page: OpenPage, served: Served) -> None:
     page = open_page("/plans", ready=False)
     press(page, "New plan")
-    page.locator(".pl-link").wait_for()
+    page.locator(".fs-bar").wait_for()
     page.context.clear_cookies()  # up to 1.2.0, a plan brought none
     page.get_by_role("link", name="Teach", exact=True).click()
     press(page.locator("#single"), "Agreeing: Raft and Paxos")

@@ -3,11 +3,12 @@
 from functools import partial
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import Js, OpenPage
 from tests.browser.held import on_plan
 from tests.browser.term import TASKS, Term
+from tests.browser.test_evening import choose_part
 from tests.browser.test_teaching import go_to, press
 from tests.serving import Served
 
@@ -26,20 +27,38 @@ def open_storyboard(page: Page) -> None:
     page.locator(".storyboard[open]").wait_for()
 
 
-def write_note(page: Page, screen: int, text: str) -> None:
-    page.locator(".sb-screen:not(.sb-off):visible").nth(screen).get_by_role("button", name="Note").click()
-    page.keyboard.insert_text(text)
+def open_notes(page: Page) -> None:
+    """The editor has its notes in the page."""
+    if "/plan#" not in page.url:
+        open_storyboard(page)
 
 
-def close_storyboard(page: Page) -> None:
+def note_of(page: Page, part: int) -> Locator:
+    """Open and return the field of a part's first note. Skipped parts are not counted."""
+    page.locator(".fs-card:not(.fs-off)").nth(part).click()
+    first = page.locator("[data-screen]:not(.fs-off)").first
+    first.wait_for()
+    for button in first.get_by_role("button", name="Note").all():
+        button.click()
+    return first.locator(".fs-note")
+
+
+def write_note(page: Page, part: int, text: str) -> None:
+    note_of(page, part).fill(text)
+
+
+def close_notes(page: Page) -> None:
+    if "/plan#" in page.url:
+        expect(page.get_by_text("Saved.", exact=True)).to_be_visible()
+        return
     page.keyboard.press("Escape")
     expect(page.locator(".storyboard")).to_have_count(0)
 
 
-def notes_after_reload(page: Page) -> list[str]:
+def notes_after_reload(page: Page, count: int) -> list[str]:
     page.reload()
-    open_storyboard(page)
-    return [it.input_value() for it in page.locator(".sb-screen textarea").all()]
+    open_notes(page)
+    return [note_of(page, part).input_value() for part in range(count)]
 
 
 def own_plan(open_page: OpenPage, served: Served, parts: list[dict] = SLIDES) -> Page:
@@ -71,14 +90,15 @@ slow = partial(pytest.param, marks=pytest.mark.slow)
 @pytest.mark.parametrize("opened", [own_plan, slow(ready_plan), slow(a_week), slow(a_class)])
 def test_the_notes_of_both_tabs_are_kept(open_page: OpenPage, served: Served, opened) -> None:
     first = opened(open_page, served)
-    open_storyboard(first)
+    open_notes(first)
     with second_tab(first) as second:
-        open_storyboard(second)
+        open_notes(second)
+        second.locator(".fs-card").first.wait_for()
         for page, screen, name in ((first, 1, "first"), (second, 2, "second")):
             write_note(page, 0, f"both: {name}")
             write_note(page, screen, name)
-            close_storyboard(page)
-    assert notes_after_reload(first) == ["both: first\nboth: second", "first", "second"]
+            close_notes(page)
+    assert notes_after_reload(first, 3) == ["both: first\nboth: second", "first", "second"]
 
 
 @pytest.mark.slow
@@ -96,7 +116,7 @@ def test_a_ready_plans_copy_is_taught_until_the_teacher_goes_back(
     expect(page.locator(".k-notes").first).to_contain_text("Breathe")
     page.goto(served.address + "/plans")
     press(page, "Use the original")
-    assert notes_after_reload(page) == []
+    assert notes_after_reload(page, 1) == [""]
 
 
 @pytest.mark.slow
@@ -104,7 +124,7 @@ def test_the_editor_merges_and_asks_only_about_a_conflict(open_page: OpenPage, s
     first = own_plan(open_page, served)
 
     def text(page: Page, part: int):
-        return page.locator(".pl-part").nth(part).locator("textarea").first
+        return choose_part(page, part).locator("textarea").first
 
     def write(page: Page, part: int, words: str) -> None:
         text(page, part).fill(words)
@@ -114,8 +134,8 @@ def test_the_editor_merges_and_asks_only_about_a_conflict(open_page: OpenPage, s
         text(second, 0).wait_for()
         write(first, 0, "Uno")
         write(second, 1, "Dos")
-        expect(text(second, 0)).to_have_value("Uno")
-        expect(text(second, 1)).to_be_focused()
+        expect(second.locator(".fs-title").first).to_have_text("Uno")
+        expect(second.locator(".pl-fields textarea")).to_be_focused()
         write(first, 2, "Tres")
         write(second, 2, "Drei")
         write(second, 0, "Eins")
@@ -127,16 +147,19 @@ def test_the_editor_merges_and_asks_only_about_a_conflict(open_page: OpenPage, s
 
 @pytest.mark.slow
 def test_a_note_that_cannot_be_stored_keeps_its_storyboard_open(open_page: OpenPage, served: Served) -> None:
-    with second_tab(own_plan(open_page, served)) as page:
+    with second_tab(a_class(open_page, served)) as page:
         open_storyboard(page)
-        page.route("**/api/plan", lambda route: route.abort())
+        page.route("**/storyboard", lambda route: route.abort())
         write_note(page, 0, "Breathe")
         page.keyboard.press("Escape")
         expect(page.get_by_role("button", name="Close without saving")).to_be_visible()
-        page.unroute("**/api/plan")
         page.keyboard.insert_text("!")
-        press(page, "Close")
-        assert notes_after_reload(page) == ["Breathe!"]
+        page.on("dialog", lambda dialog: dialog.accept())
+        page.reload()
+        page.unroute("**/storyboard")
+        open_storyboard(page)  # the tab has kept the note
+        close_notes(page)
+        assert notes_after_reload(page, 1) == ["Breathe!"]
 
 
 @pytest.mark.slow
@@ -181,14 +204,11 @@ def test_the_handout_has_answers_only_on_request(open_page: OpenPage, served: Se
     }
     lesson = {"kind": "lesson", "minutes": 9, "lesson": "raft-election"}
     page = own_plan(open_page, served, [question | {"explanation": {"en": "Count them"}}, lesson])
-    open_storyboard(page)
+    choose_part(page, 1)
     page.evaluate(
         "() => { print = () => { window.printed = document.querySelector('.sb-handout').textContent; }; }"
     )
-    run, why = (
-        page.locator(f".sb-part:last-of-type {it} .sb-words").first
-        for it in (AFTER_VOTE, "[data-screen$=why]")
-    )
+    run, why = (page.locator(f".fs-pane {it} .sb-words").first for it in (AFTER_VOTE, "[data-screen$=why]"))
     answers = ["4711", "Count them", run.text_content(), why.text_content()]
     for has_answers in (False, True):
         page.get_by_label("with answers").set_checked(has_answers)

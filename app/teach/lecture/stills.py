@@ -6,13 +6,15 @@ from app.learn.tasks.challenge import run_of_lesson
 from app.learn.web.stills import Lessons
 from app.pictures.picture import Moment, Part, Size, Theme, picture
 from app.pictures.recordings import recording_at
+from app.sim.config import read_journal_config
 from app.sim.errors import Refused
 from app.sim.expectations import end_of
 from app.sim.previews import MOST_PLAYED
 from app.sim.timeline import Timeline
-from app.teach.classes.plan import LessonPart, ScenarioPart
+from app.teach.classes.plan import ExperimentPart, ExplorePart, LessonPart, ScenarioPart
+from app.teach.lecture.experiments import experiment_of
 from app.teach.lecture.lesson_screens import lesson_screens
-from app.teach.lecture.part_rooms import scenario_of
+from app.teach.lecture.part_rooms import read_moment, scenario_of, unzip_moment
 from app.teach.lecture.solutions import solved_run
 from app.texts import Lang
 
@@ -48,6 +50,21 @@ def draw_scenario_screen(scenario: str, time: int, lang: Lang, theme: Theme) -> 
     line = Timeline(config)
     line.advance(min(time, end_of(config)), MOST_PLAYED)
     return draw_moment(moment_of(line, config.services[0], asks=time < end_of(config)), lang, theme)
+
+
+def draw_own_run(part: ExperimentPart | ExplorePart | ScenarioPart, lang: Lang, theme: Theme) -> bytes:
+    """Draw an experiment at its pose, a link's moment, or the end of a scenario."""
+    if isinstance(part, ScenarioPart):
+        config = scenario_of(part).config
+        line = Timeline(config)
+        line.advance(end_of(config), MOST_PLAYED)
+        return draw_moment(moment_of(line, config.services[0], asks=True), lang, theme)
+    experiment = experiment_of(part.moment) if isinstance(part, ExperimentPart) else None
+    journal = experiment.journal if experiment else read_moment(unzip_moment(part.moment))
+    config = read_journal_config(journal.config)
+    line = Timeline.replay(config, journal.commands, journal.seq, journal.time)
+    service = experiment.pose.tab[0] if experiment else config.services[0]
+    return draw_moment(moment_of(line, service, asks=True), lang, theme)
 
 
 def moment_of(line: Timeline, service: str, asks: bool = False, picture: str = "") -> Moment:

@@ -8,30 +8,74 @@ from typing import Any
 
 from msgspec.structs import replace
 
+from app.learn.lessons.compiled import still_of
 from app.learn.lessons.shelf import Shelf
 from app.sim.errors import Refused
-from app.teach.classes.plan import MAX_PART_MINUTES, AnyPart, LessonPart, VoicesPart
+from app.sim.scenario import catalogue
+from app.teach.classes.plan import (
+    MAX_PART_MINUTES,
+    AnyPart,
+    ExperimentPart,
+    ExplorePart,
+    LessonPart,
+    QuestionPart,
+    ScenarioPart,
+    VoicesPart,
+)
 from app.teach.classes.position import Position
 from app.teach.classes.position_views import card_of
-from app.teach.classes.screen import Screens
+from app.teach.classes.screen import Screen, Screens
 from app.teach.lecture.lesson_screens import hideable_in
 from app.teach.lecture.minutes import minutes_of
+from app.teach.lecture.screens import screens_of
 
 
 def storyboard_of(parts: Sequence[AnyPart], screens: Screens, shelf: Shelf) -> list[dict[str, Any]]:
     """Return each part with its screens. `estimate` is its length by the rule."""
     return [
-        {
-            "kind": part.__struct_config__.tag,
-            "title": next(it.title for it in screens if it.part == number),
-            "minutes": part.shown_minutes,
-            "estimate": minutes_of(part, shelf),
-            "isHidden": part.hidden,
-            "hide": part.hide if isinstance(part, LessonPart) else (),
-            "screens": [card_of(it, parts) for it in screens[1:] if it.part == number],
-        }
+        _board_of(part, [it for it in screens if it.part == number], parts, shelf)
         for number, part in enumerate(parts)
     ]
+
+
+def board_of_part(part: AnyPart, shelf: Shelf) -> dict[str, Any]:
+    """Return one part with its screens, wherever it stands in its plan."""
+    return _board_of(part, screens_of(0, part, shelf), [part], shelf)
+
+
+def _board_of(part: AnyPart, screens: list[Screen], parts: Sequence[AnyPart], shelf: Shelf) -> dict[str, Any]:
+    return {
+        "kind": part.__struct_config__.tag,
+        "title": screens[0].title,
+        "minutes": part.shown_minutes,
+        "estimate": minutes_of(part, shelf),
+        "isHidden": part.hidden,
+        "hide": part.hide if isinstance(part, LessonPart) else (),
+        "screens": [card_of(it, parts) for it in screens if it.kind != "lobby"],
+        "still": _still_of(part, screens, shelf),
+        "ownRun": _own_run(part),
+    }
+
+
+def _still_of(part: AnyPart, screens: list[Screen], shelf: Shelf) -> str:
+    """Return the address of the small still that stands for a lesson or a shipped scenario, or ""."""
+    steps = [it.step for it in screens if it.step and not it.is_hidden] or [it.step for it in screens]
+    if isinstance(part, LessonPart) and steps[-1]:
+        return still_of(shelf.lesson(part.lesson), steps[-1])
+    shipped = (it for it in catalogue() if isinstance(part, ScenarioPart) and it.name == part.scenario)
+    return next((f"scenarios/{it.protocol}#{it.name}" for it in shipped), "")
+
+
+def _own_run(part: AnyPart) -> AnyPart | None:
+    """Return a part that has only the run which the teacher has brought as a link or a file, if any."""
+    match part:
+        case ExperimentPart():
+            return ExperimentPart(part.moment, minutes=1)
+        case QuestionPart() | ExplorePart() if part.moment:
+            return ExplorePart(moment=part.moment, minutes=1)
+        case QuestionPart() | ScenarioPart() if part.toml:
+            return ScenarioPart(toml=part.toml, minutes=1)
+    return None
 
 
 def with_hidden(part: AnyPart, name: str, is_hidden: bool, shelf: Shelf) -> AnyPart:

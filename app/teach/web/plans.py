@@ -218,6 +218,6 @@ def editor(request: Request, shelf: AShelf) -> Response:
         {"name": it.name, "title": dict(it.title)} for it in (*catalogue(), *question_runs().values())
     ]
     return render(
-        request, "plan.html", later=LATER, modules=modules_of("teach/plans/edit-main.js"), lessons=lessons,
-        scenarios=scenarios,
+        request, "plan.html", later=(*LATER, "storyboard"), modules=modules_of("teach/plans/edit-main.js"),
+        lessons=lessons, scenarios=scenarios,
     )  # fmt: skip

@@ -15,18 +15,30 @@ from app.pages.caching import cached_response
 from app.pages.language import language
 from app.pictures.picture import Theme
 from app.sim.errors import Refused
-from app.teach.classes.plan import MAX_NOTE_CHARS, Plan, read_plan
+from app.teach.classes.images import Images
+from app.teach.classes.plan import (
+    MAX_NOTE_CHARS,
+    AnyPart,
+    ExperimentPart,
+    ExplorePart,
+    Plan,
+    ScenarioPart,
+    read_plan,
+)
 from app.teach.classes.plan_merge import merge_notes
 from app.teach.lecture.conductor import Conductor
 from app.teach.lecture.screens import unfold
-from app.teach.lecture.stills import draw_lesson_screen, draw_scenario_screen
-from app.teach.lecture.storyboard import parts_left, storyboard_of, with_hidden, with_note
+from app.teach.lecture.stills import draw_lesson_screen, draw_own_run, draw_scenario_screen
+from app.teach.lecture.storyboard import board_of_part, parts_left, storyboard_of, with_hidden, with_note
 from app.teach.web.class_access import AConductor, private_json, require_lead
-from app.teach.web.class_plan import check_plan
-from app.web.dependencies import Strict
+from app.teach.web.class_plan import check_plan, check_resources
+from app.texts import Lang
+from app.web.dependencies import AHub, Strict
 from app.work.queue import draw
 
 router = APIRouter(prefix="/api", tags=["classes"])
+MAX_DRAFT_PARTS = 10
+"""In one request, as in static/js/teach/plans/boards.js."""
 Name = Annotated[str, Query(max_length=64)]
 
 
@@ -69,6 +81,45 @@ def plan_storyboard(asked: EditedPlan, shelf: AShelf) -> Response:
     check_plan(plan, shelf)
     plan = asked.edit.applied_to(plan, shelf) if asked.edit else plan
     return private_json({"plan": plan, "parts": storyboard_of(plan.parts, unfold(plan.parts, shelf), shelf)})
+
+
+class DraftParts(Strict):
+    parts: Annotated[list[dict[str, Any]], Field(max_length=MAX_DRAFT_PARTS)]
+
+
+def _plan_of(parts: list[dict[str, Any]]) -> Plan:
+    return read_plan({"version": 1, "title": {"en": "-"}, "parts": parts})
+
+
+@router.post("/plans/parts", include_in_schema=False)
+def draft_parts(asked: DraftParts, shelf: AShelf, request: Request) -> Response:
+    """For the editor: return each part with its screens, or `{lacks}` for one that is unfinished."""
+    plan = _plan_of(asked.parts)
+    return private_json([_draft_board(plan, part, shelf, language(request)) for part in plan.parts])
+
+
+def _draft_board(plan: Plan, part: AnyPart, shelf: Shelf, lang: Lang) -> dict[str, Any]:
+    try:
+        check_plan(replace(plan, parts=(part,)), shelf)
+    except Refused as refused:
+        return {"lacks": refused.reasons["what"].message(lang)}
+    return board_of_part(part, shelf)
+
+
+@router.post("/plans/run.svg", include_in_schema=False)
+async def own_run(
+    given: dict[str, Any], request: Request, shelf: AShelf, hub: AHub, theme: Theme = "light"
+) -> Response:
+    """Draw the run of a part, which is given as the storyboard's `ownRun`."""
+    plan = _plan_of([given])
+    [part] = plan.parts
+    has_run = given.get("moment") or given.get("toml")
+    if not (isinstance(part, ExperimentPart | ExplorePart | ScenarioPart) and has_run):
+        raise Refused("class-no-screen", name=given["kind"])
+    await asyncio.to_thread(check_plan, plan, shelf)
+    await check_resources(plan, hub, Images(request.app.state.database), request)
+    data = await draw(request, draw_own_run, part, language(request), theme)
+    return Response(data, media_type="image/svg+xml", headers={"Cache-Control": "no-store"})
 
 
 @router.get("/classes/{id}/storyboard", dependencies=[Depends(require_lead)])

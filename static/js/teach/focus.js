@@ -5,7 +5,7 @@ const FOCUSABLE = 'a[href], button, input, select, textarea, summary, [tabindex]
 /** What stands for a part of the page whose focused control is gone. */
 const TITLES = [
   ['li, tr', '[aria-expanded]'],
-  ['section, details, .pl-part', 'h2, summary, .k-eyebrow'],
+  ['section, details', 'h2, summary, .k-eyebrow'],
 ];
 
 /** @param {Element|null|undefined} element a control, or a heading or region @param {FocusOptions} [options] */

@@ -86,3 +86,20 @@ def test_only_the_lead_gets_pictures_of_an_own_scenario_and_of_the_rooms_future(
     for picture in ("screen.svg?screen=nothing", f"{future}raft"):
         assert lead.http.get(f"{path}/{picture}").is_client_error
     assert line.time == time
+
+
+def test_the_editor_gets_each_finished_part_and_what_the_others_lack(served):
+    own = {"kind": "scenario", "minutes": 1, "toml": 'protocol = "raft"\nnodes = 3\nuntil = "1s"'}
+    parts = [LESSON | {"to": "votes"}, {"kind": "slide", "minutes": 1}, own]
+    lesson, slide, scenario = served.http.post("/api/plans/parts", json={"parts": parts}).json()
+    assert (lesson["still"], lesson["screens"][0]["kind"]) == ("steps/raft-election#votes", "title")
+    assert list(slide) == ["lacks"]
+    assert "<circle" in served.http.post("/api/plans/run.svg", json=scenario["ownRun"]).text
+
+
+@pytest.mark.parametrize(
+    "part",
+    [{}, LESSON, {"kind": "explore", "minutes": 1}, {"kind": "experiment", "minutes": 1, "moment": "1.x"}],
+)
+def test_only_a_run_is_drawn(served, part):
+    assert served.http.post("/api/plans/run.svg", json=part).is_client_error

@@ -15,22 +15,22 @@ const MAX_CHOICE_CHARS = 120;
 /** Gives the question these choices. The right one keeps its mark; if it is gone, none is right.
  * @param {Asking} part @param {Choice[]} choices */
 function rearrange(part, choices) {
-  const index = choices.indexOf(part.choices[Number(part.truth || NaN)]);
+  const index = choices.indexOf(part.choices?.[Number(part.truth || NaN)]);
   part.choices = choices;
   if (index < 0) delete part.truth;
   else part.truth = String(index);
 }
 
-/** @param {PartForm} form @param {Asking} part @param {readonly string[]} langs */
-export function choiceFields(form, part, langs) {
+/** @param {PartForm} form @param {Asking} part */
+export function choiceFields(form, part) {
   const {t} = form.i18n;
-  const {choices} = part;
+  const {choices = []} = part;
+  const {langs} = form.languages.of(part);
   /** @param {Choice[]} changed @param {number} row which gets the focus */
   const change = (changed, row) => {
-    const list = document.activeElement?.closest('.pl-choices');
     rearrange(part, changed);
     form.changed();
-    focusOn(list?.querySelectorAll('.pl-choice-texts > :first-child')[row]);
+    focusOn(form.editor.root.querySelectorAll('.pl-choice-texts > :first-child')[row]);
   };
   const insert = (/** @type {number} */ at) => choices.length < MAX_CHOICES && change(choices.toSpliced(at, 0, {}), at);
   const mark = (/** @type {number} */ i) => () => {
@@ -63,9 +63,9 @@ export function choiceFields(form, part, langs) {
   const row = (/** @type {Choice} */ choice, /** @type {number} */ i) => {
     const number = i + 1;
     const field = (/** @type {string} */ lang) => {
-      const label = form.labelIn(t('plan.choice', {number}), lang);
+      const label = form.languages.label(part, t('plan.choice', {number}), lang);
       return html`<input type="text" lang=${lang} maxlength=${MAX_CHOICE_CHARS} aria-label=${label} placeholder=${label} .value=${live(choice[lang] ?? '')}
-        @input=${form.writes(choice, lang)} @keydown=${enter(i)} @paste=${paste(i, lang)}>`;
+        @input=${form.writes(part, () => choice, lang)} @keydown=${enter(i)} @paste=${paste(i, lang)}>`;
     };
     const tool = (/** @type {string} */ sign, /** @type {string} */ key, /** @type {(() => void)|false} */ run) =>
       html`<button type="button" class="quiet" aria-label=${t(key, {number})} title=${t(key, {number})} ?disabled=${!run} @click=${run || nothing}>${sign}</button>`;

@@ -1,13 +1,14 @@
-/** Drag and drop in the list of a plan's parts: a part by its handle, and files from outside. */
+/** Drag and drop in the filmstrip: a card, and files from outside. */
 
-/** The index before which something would land at this height. @param {HTMLElement} root @param {number} y */
-function slotAt(root, y) {
-  const boxes = [...root.querySelectorAll('.pl-part')].map(part => part.getBoundingClientRect());
-  return boxes.filter(box => box.top + box.height / 2 < y).length;
+/** The index before which something would land at this point. @param {HTMLElement} root @param {{x: number, y: number}} point */
+function slotAt(root, {x, y}) {
+  const boxes = [...root.querySelectorAll('.fs-card')].map(card => card.getBoundingClientRect());
+  const row = boxes.findLast(box => box.top <= y) ?? boxes[0];
+  return boxes.filter(box => box.top < row.top || (box.top === row.top && box.left + box.width / 2 < x)).length;
 }
 
 export class Dragging {
-  /** Files may be dropped anywhere on the page; outside the list they go to its end.
+  /** Files may be dropped anywhere on the page; outside the cards they go to its end.
    * @param {HTMLElement} root
    * @param {{move: (from: number, to: number) => void, addFiles: (files: File[], at: number) => void, draw: () => void}} editor */
   constructor(root, editor) {
@@ -25,17 +26,15 @@ export class Dragging {
 
   /** @param {DragEvent} e @param {number} index */
   start(e, index) {
-    const part = /** @type {HTMLElement} */ (e.target).closest('.pl-part');
     this.from = index;
     e.dataTransfer?.setData('application/x-plan-part', String(index));
-    if (part) e.dataTransfer?.setDragImage(part, 20, 20);
   }
 
   /** @param {DragEvent} e @returns {number} -1 for what is not ours, such as text that is dragged into a field */
   slotOf(e) {
     if (this.from < 0 && !e.dataTransfer?.types.includes('Files')) return -1;
-    const isInList = this.from >= 0 || (e.target instanceof Element && e.target.closest('.pl-parts'));
-    return slotAt(this.root, isInList ? e.clientY : Infinity);
+    if (e.target instanceof Element && e.target.closest('.fs-strip')) return slotAt(this.root, e);
+    return this.from < 0 ? slotAt(this.root, {x: Infinity, y: Infinity}) : -1;
   }
 
   /** @param {DragEvent} e */

@@ -1,155 +1,151 @@
-/** `/plan#KEY`: a plan is changed here, and kept as it stands a moment after the last change. */
+/** `/plan#KEY`: the editor. It is the filmstrip, with fields for the chosen part, and saves a moment after each change. */
 
-import {saveFile} from '../../core/savefile.js';
-import {html, nothing, render, svg} from '../../../vendor/lit-html/lit-html.js';
-import {live} from '../../../vendor/lit-html/directives/live.js';
-import {repeat} from '../../../vendor/lit-html/directives/repeat.js';
-import {BASE, addressForOthers} from '../../core/base.js';
-import {COPY_KEYS, copy} from '../../core/clipboard.js';
-import {linkIn} from '../../core/experiment-link.js';
-import {knownLessons, load as loadLesson} from '../../learn/lesson/own.js';
-import {sentenceOf} from '../../core/api.js';
-import {byId, mountPage} from '../../pages/page.js';
-import {Unreadable} from '../../core/unreadable.js';
+import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {announce} from '../../core/announcer.js';
+import {postJson, sentenceOf} from '../../core/api.js';
+import {BASE} from '../../core/base.js';
+import {linkIn} from '../../core/experiment-link.js';
+import {inTab} from '../../core/keeping.js';
+import {Unreadable} from '../../core/unreadable.js';
+import {byId, mountPage} from '../../pages/page.js';
 import {lacksDescription} from '../description.js';
 import {focusOn, keepingFocus} from '../focus.js';
+import {filmstrip, focusCard, totalOf} from '../storyboard/filmstrip.js';
+import {Handout} from '../storyboard/handout.js';
+import {Pictures} from '../storyboard/pictures.js';
+import {PartPane} from '../storyboard/screens.js';
 import {takeLinkFor} from './adding.js';
+import {Boards} from './boards.js';
 import {PlanDraft} from './draft.js';
 import {Dragging} from './dragging.js';
 import {takeLink} from './experiment.js';
+import {clamp, numberField, setField} from './fields.js';
 import {checkImageFiles, inDeckOrder, uploadImage, withImages} from './images.js';
-import {
-  addressOf,
-  change,
-  forget,
-  storePlan,
-  load,
-  loadClasses,
-  loadEstimate,
-  loadPreviews,
-  needsTeacher,
-  remember,
-  openClassWithPlan,
-} from './storage.js';
-import {taughtClasses} from './taught.js';
-import {fresh, PartForm} from './part.js';
+import {PartForm, fresh} from './part.js';
+import {PartSearch} from './search.js';
+import {PlanSettings} from './settings.js';
+import {addImage, load, loadClasses, openClassWithPlan, remember} from './storage.js';
 
-const PATIENCE = 700; // milliseconds without a change
-const MAX_PARTS = 200; // as in app/teach/classes/plan.py
-const KINDS = [
-  'slide',
-  'lesson',
-  'experiment',
-  'question',
-  'practice',
-  'explore',
-  'scenario',
-  'break',
-  'voices',
-  'build',
-];
-const LANGS = /** @type {const} */ (['en', 'zh']);
+/** @import {Card} from '../class/wire.js' */
+/** A removed part, with its image as `withImages` gives it: the server deletes an image with its last slide.
+ * @typedef {{part: object, index: number, file: Promise<{images?: Record<string, string>}>}} Removed */
 
-/** @param {{hidden?: boolean, minutes: number}} part */
-const shownMinutes = ({hidden, minutes}) => (hidden ? 0 : minutes || 0);
+const TYPING_PAUSE_MS = 500;
+const RETRY_MS = 5000;
+/** As in app/teach/classes/plan.py. */
+const MAX_PARTS = 200;
+const MAX_PART_MINUTES = 240;
 
-class Editor {
-  /** @param {import('../../types.js').Ctx['i18n']} i18n @param {string} key */
+export class Editor {
+  root = byId('plan');
+  isEditable = true;
+  /** @type {PlanDraft|null} */ draft = null;
+  /** What stands beside the cards. @type {'part'|'add'|'more'} */ pane = 'part';
+  /** The chosen part, and its index when it was chosen, which counts if another window removes it. */
+  choice = {part: /** @type {unknown} */ (null), index: 0};
+  /** Why the last save has failed. @type {{code?: string}|null} */ saveError = null;
+  /** Why the last other request has failed. */ problem = '';
+  /** Why no class can follow the saved plan yet, and in which part. */ lack = {lacks: '', lacking: null};
+  /** How far the images of a deck are. @type {{done: number, of: number}|null} */ upload = null;
+  /** The part that *Undo* brings back. @type {Removed|null} */ removed = null;
+  timer = 0;
+
+  /** @param {import('../../types.js').I18n} i18n @param {string} key */
   constructor(i18n, key) {
+    const draw = () => this.draw();
+    const [lessons, scenarios] = ['lessons', 'scenarios'].map(name => JSON.parse(this.root.dataset[name] ?? '[]'));
     this.i18n = i18n;
     this.key = key;
-    this.root = byId('plan');
-    /** @type {PlanDraft|null} */ this.draft = null;
-    this.isUnsaved = false;
-    /** Whether the teacher has to choose between a change here and one in another window. */
-    this.hasConflict = false;
-    this.problem = '';
-    /** Where the problem is said: at a part, at 'deck', or at the top. @type {any} */ this.problemAt = null;
-    /** How far the images of a deck are. @type {{done: number, of: number}|null} */ this.upload = null;
-    /** @type {Map<string, any[]>} */ this.previews = new Map();
-    /** Those that were opened from this plan. @type {any[]} */ this.classes = [];
+    this.boards = new Boards(draw);
+    this.pictures = new Pictures(i18n, draw);
     this.dragging = new Dragging(this.root, this);
-    this.saved = '';
-    /** Why no class can follow it yet. */
-    this.lacks = '';
-    /** The part that it is about. @type {any} */ this.lacking = null;
-    this.sure = false;
-    this.timer = 0;
-    this.form = new PartForm(
-      this,
-      [...JSON.parse(this.root.dataset.lessons ?? '[]'), ...knownLessons()],
-      JSON.parse(this.root.dataset.scenarios ?? '[]'),
-    );
-    this.open();
+    this.partPane = new PartPane(this, this.pictures);
+    this.form = new PartForm(this, [...lessons], scenarios);
+    this.search = new PartSearch(this, lessons);
+    this.settings = new PlanSettings(this);
+    this.handout = new Handout(i18n, draw, () => this.boardToPrint());
+    this.runAndReport(() => this.open());
     // Leaving the tab stores its changes, and coming back fetches those of other tabs.
-    document.addEventListener('visibilitychange', () => (this.isUnsaved || !document.hidden) && this.save());
+    document.addEventListener('visibilitychange', () => (this.draft?.isUnsaved || !document.hidden) && this.save());
     addEventListener('paste', e => this.onPaste(e));
-    addEventListener('beforeunload', e => this.isUnsaved && e.preventDefault());
+    addEventListener('beforeunload', e => (this.draft?.isUnsaved || this.upload) && e.preventDefault());
+    addEventListener('hashchange', () => location.hash !== '#content' && location.reload());
+    new MutationObserver(draw).observe(document.documentElement, {attributeFilter: ['data-theme']});
   }
 
   get plan() {
     return this.draft?.plan;
   }
 
-  /** @param {() => Promise<any>} work @param {any} [place] where a problem is said @returns {Promise<boolean>} */
-  async runAndReport(work, place = null) {
-    if (place || !this.problemAt) this.problem = '';
-    try {
-      await work();
-      return true;
-    } catch (error) {
-      this.problem = error instanceof Unreadable ? error.textIn(this.i18n) : sentenceOf(error, this.i18n);
-      this.problemAt = place;
-      return false;
-    } finally {
-      this.draw();
-    }
+  /** @returns {any[]} */
+  get parts() {
+    return this.plan?.parts ?? [];
   }
 
-  /** @param {any} place */
-  problemHere(place) {
-    return html`<p class="h-problem" data-announce>${place === this.problemAt ? this.problem : ''}</p>`;
-  }
-
-  async loadPreviews() {
-    const texts = this.plan.parts.flatMap((/** @type {any} */ part) =>
-      part.kind === 'slide' ? Object.values(part.text ?? {}) : [],
-    );
-    if (texts.some((/** @type {string} */ text) => !this.previews.has(text)))
-      this.previews = new Map(Object.entries(await loadPreviews(this.key)));
-  }
-
-  open() {
-    return this.runAndReport(async () => {
-      this.draft = new PlanDraft(this.key, await load(this.key));
-      const isRestored = this.draft.isUnsaved;
-      remember(this.key, this.plan.title);
-      await this.offerLessons();
-      [this.classes] = await Promise.all([loadClasses(this.key), this.loadPreviews()]);
-      if (isRestored) this.onChange();
-      await this.addExperiment(takeLinkFor(this.key));
+  get entries() {
+    return this.parts.map(part => {
+      const entry = this.boards.entryOf(part);
+      return part === this.lack.lacking ? {lacks: this.lack.lacks, ...entry} : entry;
     });
   }
 
-  offerLessons() {
-    return Promise.all(this.plan.parts.map((/** @type {any} */ part) => this.offer(part.lesson)));
+  get chosen() {
+    const index = this.parts.indexOf(this.choice.part);
+    return index < 0 ? Math.min(this.choice.index, this.parts.length - 1) : index;
   }
 
-  /** A lesson that a visitor has brought is in no list, but may be in the plan. @param {string|undefined} name */
-  async offer(name) {
-    const {lessons} = this.form;
-    if (name && !lessons.some(it => it.name === name))
-      lessons.push(await loadLesson(name).catch(() => ({name, title: {en: name}, steps: []})));
+  /** A new part comes after the chosen one. */
+  get nextPlace() {
+    return this.chosen + 1;
+  }
+
+  // -- loading and saving ------------------------------------------------------------------------------------
+
+  /** @param {unknown} error */
+  sentenceOf(error) {
+    return error instanceof Unreadable ? error.textIn(this.i18n) : sentenceOf(error, this.i18n);
+  }
+
+  /** @param {() => Promise<any>} work */
+  async runAndReport(work) {
+    this.problem = '';
+    try {
+      await work();
+    } catch (error) {
+      this.problem = this.sentenceOf(error);
+    }
+    this.draw();
+  }
+
+  async open() {
+    this.draft = new PlanDraft(this.key, await load(this.key));
+    remember(this.key, this.plan.title);
+    const index = Number(inTab.read(`quorumscope.chosen-part.${this.key}`));
+    this.choice = {part: this.parts[index], index};
+    if (this.draft.isUnsaved) this.onChange();
+    const link = takeLinkFor(this.key);
+    if (link) await this.addExperiment(link, this.parts.length);
+    if (!this.parts.length) this.runAndReport(() => this.search.open());
+    this.draw();
+    this.reveal();
+    [this.settings.classes] = await Promise.all([loadClasses(this.key), this.loadScreens()]);
+  }
+
+  loadScreens() {
+    return Promise.all([this.boards.update([...this.parts]), this.form.loadLessonsOf(this.parts)]);
   }
 
   onChange() {
-    clearTimeout(this.timer);
-    this.timer = window.setTimeout(() => this.save(), PATIENCE);
-    this.isUnsaved = true;
+    this.removed = null;
     this.draft?.keep();
-    this.saved = '';
+    this.saveAfter(TYPING_PAUSE_MS);
     this.draw();
+  }
+
+  /** @param {number} ms */
+  saveAfter(ms) {
+    clearTimeout(this.timer);
+    this.timer = window.setTimeout(() => this.save(), ms);
   }
 
   /** A listener for a field that changes the plan. @param {(value: string) => unknown} take */
@@ -160,148 +156,199 @@ class Editor {
     };
   }
 
-  /** @param {'mine'|'theirs'} [prefer] who wins a conflict */
+  /** @param {'mine'|'theirs'} [prefer] who wins a conflict @returns {Promise<boolean>} whether it is saved */
   async save(prefer) {
-    const {draft} = this;
-    if (!draft) return false;
+    if (!this.draft) return false;
     clearTimeout(this.timer);
-    this.timer = 0;
-    const kept = await this.runAndReport(async () => {
-      const saved = await draft.save(prefer).catch(error => {
-        this.hasConflict = error.code === 'plan-conflict';
-        throw error;
-      });
-      Object.assign(this, saved, {hasConflict: false, isUnsaved: Boolean(this.timer)});
-      await Promise.all([this.offerLessons(), this.loadPreviews()]);
-    });
-    if (kept) remember(this.key, this.plan.title);
-    this.saved = kept && !this.timer ? 'plan.saved' : '';
+    try {
+      this.lack = await this.draft.save(prefer);
+      this.saveError = null;
+      remember(this.key, this.plan.title);
+    } catch (/** @type {any} */ error) {
+      this.saveError = error;
+      if (error.code !== 'plan-conflict') this.saveAfter(RETRY_MS);
+    }
     this.draw();
-    return kept;
+    this.loadScreens().catch(() => {}); // the next save asks again
+    return !this.saveError;
+  }
+
+  async teach() {
+    if (!(await this.save())) return;
+    if (this.lack.lacking) this.choose(this.parts.indexOf(this.lack.lacking));
+    await this.runAndReport(() => openClassWithPlan(this.plan, this.key));
+  }
+
+  async boardToPrint() {
+    let board = null;
+    await this.runAndReport(async () => (board = await postJson('/api/plans/storyboard', {plan: this.plan})));
+    return board;
+  }
+
+  // -- parts -------------------------------------------------------------------------------------------------
+
+  /** @param {number} index */
+  choose(index) {
+    this.choice = {part: this.parts[index], index};
+    inTab.write(`quorumscope.chosen-part.${this.key}`, String(index));
+    this.showPane('part');
+    this.reveal();
+  }
+
+  reveal() {
+    this.root.querySelector('.fs-card[aria-selected="true"]')?.scrollIntoView({block: 'nearest', inline: 'nearest'});
+  }
+
+  /** @param {Editor['pane']} pane @param {string} [selector] of what gets the focus */
+  showPane(pane, selector) {
+    this.pane = pane;
+    this.draw();
+    if (selector) focusOn(this.root.querySelector(selector));
+  }
+
+  /** @param {any} part @param {number} [index] */
+  add(part, index = this.nextPlace) {
+    return this.runAndReport(async () => {
+      this.checkRoomFor(1);
+      this.parts.splice(index, 0, part);
+      this.onChange();
+      this.choose(index);
+      focusOn(this.root.querySelector('.pl-fields :is(textarea, [type="text"])') ?? byId('fs-chosen'));
+      if (part.kind === 'lesson') await this.addMinutes(part, (await this.boards.estimate(part)) - part.minutes);
+      await this.loadScreens();
+    });
+  }
+
+  /** @param {number} count */
+  checkRoomFor(count) {
+    if (this.parts.length + count > MAX_PARTS) throw new Unreadable('plan-parts', {limit: MAX_PARTS});
+  }
+
+  /** @param {number} from @param {number} to */
+  move(from, to) {
+    if (from === to || !this.parts[to]) return;
+    this.parts.splice(to, 0, ...this.parts.splice(from, 1));
+    this.onChange();
+    this.choose(to);
+    announce(this.i18n.t('plan.moved', {number: from + 1, to: to + 1}));
+  }
+
+  /** @param {number} index */
+  remove(index) {
+    const [part] = this.parts.splice(index, 1);
+    this.onChange();
+    this.removed = {part, index, file: withImages({parts: [part]}).catch(() => ({}))};
+    this.choose(Math.max(0, Math.min(index, this.parts.length - 1)));
+    focusCard(this, this.chosen);
+  }
+
+  /** @param {Removed} removed */
+  async restore({part, index, file}) {
+    for (const data of Object.values((await file).images ?? {})) {
+      await this.save();
+      await addImage(this.key, data);
+    }
+    if (this.parts.includes(part)) return; // after a double click
+    this.parts.splice(index, 0, part);
+    this.onChange();
+    this.choose(this.parts.indexOf(part));
+    focusCard(this, this.chosen);
+  }
+
+  /** Changes which screens a lesson has, and its minutes by as much as their estimate changes. So a teacher's own margin stays.
+   * @param {any} part @param {() => void} change */
+  changeSteps(part, change) {
+    const before = this.boards.estimate(part);
+    change();
+    this.onChange();
+    return this.runAndReport(async () => {
+      const [old, now] = await Promise.all([before, this.boards.estimate(part), this.boards.update([part])]);
+      this.addMinutes(part, now - old);
+    });
+  }
+
+  /** @param {any} part @param {number} minutes */
+  addMinutes(part, minutes) {
+    part.minutes = clamp(part.minutes + minutes, 1, MAX_PART_MINUTES);
+    this.onChange();
+  }
+
+  /** @param {number} index @param {string} name */
+  isHidden(index, name) {
+    const {hidden, hide} = this.parts[index];
+    return Boolean(name ? hide?.includes(name) : hidden);
+  }
+
+  /** @param {number} index @param {string} name @param {boolean} hidden */
+  setHidden(index, name, hidden) {
+    const part = this.parts[index];
+    const others = (part.hide ?? []).filter((/** @type {string} */ it) => it !== name);
+    if (name) this.changeSteps(part, () => (part.hide = hidden ? [...others, name] : others));
+    else {
+      part.hidden = hidden;
+      this.onChange();
+    }
+  }
+
+  /** @param {number} index @param {Card} card @returns {string} */
+  noteOf(index, {name}) {
+    return this.parts[index].notes?.[name] ?? '';
+  }
+
+  /** @param {number} index @param {Card} card @param {string} text */
+  setNote(index, {name}, text) {
+    setField((this.parts[index].notes ??= {}), name, text);
+    this.onChange();
   }
 
   /** @param {ClipboardEvent} e */
   onPaste(e) {
-    const isInField = /** @type {Element} */ (e.target).closest?.('input, textarea, dialog');
+    const isInField = /** @type {Element} */ (e.target).closest?.('input:not(.pl-search), textarea, dialog');
     if (!isInField) this.addExperiment(e.clipboardData?.getData('text') ?? '');
   }
 
-  /** The experiment whose link is in the text goes to a part that waits for one, or becomes a part. @param {string} text */
-  async addExperiment(text) {
+  /** The experiment whose link is in the text goes to a part that waits for one, or becomes a part.
+   * @param {string} text @param {number} [index] */
+  async addExperiment(text, index) {
     if (!linkIn(text) || !this.plan) return;
-    const empty = this.plan.parts.findLast((/** @type {any} */ it) => it.kind === 'experiment' && !it.moment);
-    if (!empty && this.plan.parts.length >= MAX_PARTS) return;
+    const empty = this.parts.findLast(it => it.kind === 'experiment' && !it.moment);
     const part = empty ?? fresh('experiment');
     await takeLink(part, text);
-    if (empty) this.onChange();
-    else this.add(part);
-  }
-
-  /** @param {object} part */
-  add(part) {
-    this.plan.parts.push(part);
+    if (!empty) return this.add(part, index);
+    this.form.languages.states.delete(part);
     this.onChange();
-    const card = this.cardOf(this.plan.parts.at(-1));
-    focusOn(card?.querySelector('h2'), {preventScroll: true});
-    card?.scrollIntoView({block: 'center'});
+    this.choose(this.parts.indexOf(part));
   }
 
-  /** @param {object} part @returns {Element|undefined} */
-  cardOf(part) {
-    return this.root.querySelectorAll('.pl-part')[this.plan.parts.indexOf(part)];
-  }
-
-  /** @param {object} part a slide with an image */
-  askForDescription(part) {
-    focusOn(this.cardOf(part)?.querySelector('.pl-description textarea'));
-  }
-
-  /** How many images have no description, and the way to the first of them. */
-  undescribed() {
-    const {t} = this.i18n;
-    const slides = this.plan.parts.filter(lacksDescription);
-    if (!slides.length) return nothing;
-    return html`<p class="pl-undescribed">${t('plan.undescribed', {count: slides.length})}
-      <button type="button" class="button small" @click=${() => this.askForDescription(slides[0])}>${t('plan.describe')}</button></p>`;
-  }
-
-  /** Adds a slide for each image. If one fails, those before it stay. @param {File[]} files @param {number} at */
-  async addFiles(files, at) {
+  /** Adds a slide for each image. If one fails, those before it stay. @param {File[]} files @param {number} index */
+  async addFiles(files, index) {
     if (!this.plan || this.upload || !files.length) return;
     const upload = {done: 0, of: files.length};
     this.upload = upload;
     await this.runAndReport(async () => {
       checkImageFiles(files);
-      if (this.plan.parts.length + files.length > MAX_PARTS) throw new Unreadable('plan-parts', {limit: MAX_PARTS});
+      this.checkRoomFor(files.length);
       for (const file of inDeckOrder(files)) {
         this.draw();
         const slide = {kind: 'slide', minutes: 1, image: await uploadImage(this.key, file)};
-        this.plan.parts.splice(at + upload.done++, 0, slide);
+        this.parts.splice(index + upload.done++, 0, slide);
+        this.draft?.keep();
       }
-    }, 'deck');
+    });
     this.upload = null;
     await this.save();
     if (!upload.done || this.problem) return;
     announce(this.i18n.t('plan.deck.done', {count: upload.done}));
-    this.askForDescription(this.plan.parts[at]);
+    this.askForDescription(this.parts[index]);
   }
 
-  /** @param {number} from @param {number} to */
-  move(from, to) {
-    const [part] = this.plan.parts.splice(from, 1);
-    if (to >= 0) this.plan.parts.splice(to, 0, part);
-    this.onChange();
-    announce(this.i18n.t(to < 0 ? 'plan.removed' : 'plan.moved', {number: from + 1, to: to + 1}));
-    if (to < 0)
-      focusOn(
-        this.cardOf(this.plan.parts[from] ?? this.plan.parts.at(-1))?.querySelector('h2') ??
-          this.root.querySelector('.pl-add button'),
-      );
+  /** @param {object} part a slide with an image */
+  askForDescription(part) {
+    this.choose(this.parts.indexOf(part));
+    focusOn(this.root.querySelector('.pl-description textarea'));
   }
 
-  async showStoryboard() {
-    const {openStoryboard, planSource} = await import('../storyboard/storyboard.js');
-    const store = async (/** @type {object} */ plan, /** @type {object} */ base) => {
-      const changed = await change(this.key, plan, base);
-      this.draft = new PlanDraft(this.key, structuredClone(changed.plan ?? plan));
-      this.draw();
-      return changed;
-    };
-    await openStoryboard(this.i18n, planSource(structuredClone(this.plan), 'plan', store));
-  }
-
-  /** Gives a lesson the minutes that its screens take, unless it has been changed meanwhile. @param {any} part */
-  async estimateMinutes(part) {
-    const asked = JSON.stringify(part);
-    const minutes = await loadEstimate(part).catch(() => 0); // saving says what is wrong
-    if (!minutes || asked !== JSON.stringify(part)) return;
-    part.minutes = minutes;
-    this.onChange();
-  }
-
-  async download() {
-    const name = (this.plan.title.en || this.plan.title.zh || 'plan').replace(/[^\p{L}\p{N}]+/gu, '-');
-    const text = `${JSON.stringify(await withImages(this.plan), null, 2)}\n`;
-    saveFile(new Blob([text], {type: 'application/json'}), `${name}.json`);
-  }
-
-  get link() {
-    return addressForOthers(addressOf(this.key));
-  }
-
-  privateLink() {
-    const {t} = this.i18n;
-    if (needsTeacher(this.key)) return html`<p class="pl-said">${t('plan.link.teacher')}</p>`;
-    return html`<div class="pl-link"><label class="h-field">${t('plan.link')}<input type="text" readonly .value=${this.link} @focus=${(/** @type {any} */ e) => e.target.select()}></label>
-      <button type="button" class="button" @click=${() => this.copyLink()}>${t('class.link.copy')}</button></div>`;
-  }
-
-  async copyLink() {
-    this.saved = (await copy(this.link, this.root.querySelector('.pl-link input')))
-      ? 'plan.link.copied'
-      : 'panels.copy.press';
-    this.draw();
-  }
+  // -- drawing -----------------------------------------------------------------------------------------------
 
   draw() {
     keepingFocus(this.root, () => render(this.template(), this.root));
@@ -309,120 +356,90 @@ class Editor {
 
   template() {
     const {t} = this.i18n;
-    const problem = this.hasConflict ? this.conflict() : this.problemHere(null);
-    if (!this.plan) return html`${problem}<p><a href=${`${BASE}/plans`}>${t('pages.nav.plans')}</a></p>`;
-    const {parts, title} = this.plan;
-    return html`<section class="card pl-mine">
-        <div class="pl-title">${LANGS.map(
-          lang =>
-            html`<label class="h-field">${t(`plan.title.${lang}`)}<input type="text" maxlength="100" .value=${live(title[lang] ?? '')} @input=${this.edits(value => (title[lang] = value))}></label>`,
-        )}</div>
-        ${this.strip()}
-        <div class="pl-tools"><button type="button" class="button primary" ?disabled=${!parts.length} @click=${async () => (await this.save()) && this.runAndReport(() => openClassWithPlan(this.plan, this.key))}>${t('plans.teach')}</button>
-          <button type="button" class="button" ?disabled=${!parts.length} @click=${async () => (await this.save()) && this.runAndReport(() => this.showStoryboard())}>${t('class.storyboard')}</button>
-          <button type="button" class="button" @click=${() => this.runAndReport(() => this.download())}>${t('plan.file')}</button>
-          <button type="button" class="button" @click=${() => this.copyPlan()}>${t('plan.copy')}</button>
-          ${this.remove()}</div>
-        ${this.privateLink()}
-        <p class="pl-said" data-announce=${this.saved === 'plan.saved' ? 'event' : 'result'}>${this.saved ? t(this.saved, {keys: COPY_KEYS}) : this.problem && !this.problemAt ? t('plan.unsaved') : nothing}
-          ${this.saved && this.lacks ? t('plan.lacks', {what: this.lacks}) : nothing}</p>${problem}${this.undescribed()}
-      </section>
-      ${taughtClasses(this.classes, this.i18n)}
-      <ol class="pl-parts ${this.dragging.slot === parts.length ? 'drop-after' : ''}" role="list">${repeat(
-        parts,
-        part => part,
-        (part, n) => this.part(part, n),
-      )}</ol>
-      ${this.deck()}
-      <div class="pl-add" role="group" aria-label=${t('plan.add')}><b>${t('plan.add')}</b>${KINDS.map(kind => html`<button type="button" class="button" ?disabled=${parts.length >= MAX_PARTS} @click=${() => this.add(fresh(kind))}>${t(`plan.kind.${kind}`)}</button>`)}</div>
-      <label class="h-field pl-home">${t('plan.home')}<input type="number" min="0" max="90" .value=${live(String(this.plan.home ?? 7))} @input=${this.edits(value => (this.plan.home = Number(value)))}></label>`;
-  }
-
-  /** It stays in sight, because the teacher may be typing far down the page. All other changes of both windows are kept. */
-  conflict() {
-    const {t} = this.i18n;
-    const choice = (/** @type {'mine'|'theirs'} */ side) =>
-      html`<button type="button" class="button" @click=${() => this.save(side)}>${t(`plan.conflict.${side}`)}</button>`;
-    return html`<div class="card pl-tools pl-conflict"><p data-announce>${t('errors.plan-conflict')}</p>${choice('mine')}${choice('theirs')}</div>`;
-  }
-
-  /** Where the images of a deck are picked, and what has come of them. */
-  deck() {
-    const {t} = this.i18n;
-    const pick = (/** @type {any} */ e) => {
-      this.addFiles([...e.target.files], this.plan.parts.length);
-      e.target.value = '';
+    if (!this.plan)
+      return html`<div class="pl-closed"><p class="h-problem" data-announce>${this.problem}</p><p><a href="${BASE}/plans">${t('pages.nav.plans')}</a></p></div>`;
+    const addLast = () => {
+      this.choose(Math.max(0, this.parts.length - 1));
+      this.runAndReport(() => this.search.open());
     };
-    const isBusy = this.upload || (this.problem && this.problemAt === 'deck');
-    return html`<div class="pl-deck ${isBusy ? 'busy' : ''}"><label class="button pl-file">${t('plan.deck')}<input type="file" accept="image/*" multiple ?disabled=${Boolean(this.upload)} @change=${pick}></label>
-      <p class="pl-said">${this.upload ? t('plan.deck.progress', this.upload) : t('plan.deck.text')}</p>${this.problemHere('deck')}</div>`;
+    const last = html`<button type="button" class="fs-add" aria-label=${t('plan.add.last')} @click=${addLast}>＋</button>`;
+    return html`<div class="fs">${this.bar()}<div class="fs-cards">${filmstrip(this, this.pictures, last)}${this.notices()}</div>${this.side()}</div>`;
   }
 
-  /** How the time is shared out. */
-  strip() {
-    const {parts} = this.plan;
-    const sum = parts.reduce((/** @type {number} */ all, /** @type {any} */ part) => all + shownMinutes(part), 0);
-    let x = 0;
-    return html`<p class="pl-time"><svg viewBox="0 0 ${Math.max(1, sum)} 4" preserveAspectRatio="none" aria-hidden="true">${parts.map(
-      (/** @type {any} */ part) => {
-        const from = x;
-        x += shownMinutes(part);
-        return svg`<rect class=${`pl-${part.kind}`} x=${from} width=${shownMinutes(part)} height="4"/>`;
-      },
-    )}</svg><b>${this.i18n.t('class.plan.minutes', {minutes: sum})}</b></p>`;
-  }
-
-  /** @param {any} part @param {number} n */
-  part(part, n) {
+  bar() {
     const {t} = this.i18n;
-    const {parts} = this.plan;
-    const {length} = parts;
-    const begins = parts
-      .slice(0, n)
-      .reduce((/** @type {number} */ sum, /** @type {any} */ it) => sum + shownMinutes(it), 0);
-    const moveTo = (/** @type {any} */ e) =>
-      this.move(n, Math.min(length, Math.max(1, Math.round(e.target.value) || n + 1)) - 1);
-    const tool = (
-      /** @type {string} */ sign,
-      /** @type {string} */ key,
-      /** @type {number} */ to,
-      /** @type {boolean} */ off,
-    ) =>
-      html`<button type="button" class="quiet" aria-label=${t(key, {number: n + 1})} title=${t(key, {number: n + 1})} aria-disabled=${off ? 'true' : nothing} @click=${() => off || this.move(n, to)}>${sign}</button>`;
-    return html`<li class="card pl-part pl-${part.kind} ${this.dragging.slot === n ? 'drop-before' : ''}"><div class="pl-when">
-        <div class="pl-place"><span class="pl-handle" draggable="true" title=${t('plan.drag')} @dragstart=${(/** @type {DragEvent} */ e) => this.dragging.start(e, n)}><svg viewBox="0 0 12 18" aria-hidden="true"><path d="M3 3h.01M9 3h.01M3 9h.01M9 9h.01M3 15h.01M9 15h.01"/></svg></span>
-          <input type="number" min="1" max=${length} .value=${live(String(n + 1))} aria-label=${t('plan.position', {number: n + 1})} title=${t('plan.position', {number: n + 1})} @change=${moveTo}></div><span>${t(part.hidden ? 'plan.hidden' : 'plan.begins', {minutes: begins})}</span>
-        <label><input type="number" min="1" max="240" .value=${live(String(part.minutes))} @input=${this.edits(value => (part.minutes = Number(value)))} aria-label=${t('plan.minutes', {number: n + 1})}> ${t('plan.min')}</label></div>
-      <div class="pl-what"><h2 aria-label="${n + 1}. ${t(`plan.kind.${part.kind}`)}">${t(`plan.kind.${part.kind}`)}</h2>${this.form.template(part)}${this.lacking === part ? html`<p class="pl-said">${t('plan.lacks', {what: this.lacks})}</p>` : nothing}${this.problemAt === part ? this.problemHere(part) : nothing}</div>
-      <div class="pl-moves">${tool('↑', 'plan.up', n - 1, n === 0)}${tool('↓', 'plan.down', n + 1, n === length - 1)}${tool('✕', 'plan.remove', -1, false)}</div></li>`;
+    const isSaved = !this.draft?.isUnsaved && !this.upload;
+    const state = isSaved ? 'plan.saved' : this.saveError ? 'plan.unsaved' : 'plan.saving';
+    const more = () => this.showPane(this.pane === 'more' ? 'part' : 'more', '.fs-pane h2');
+    const {length: taught} = this.settings.classes;
+    return html`<header class="fs-bar">${this.settings.titleField(this.i18n.lang(), t('plan.name'))}
+      <p class="fs-total">${totalOf(this)} · <span class="pl-state" data-state=${state} data-announce=${isSaved ? 'event' : 'off'}>${t(state)}</span></p>
+      <div class="fs-tools"><button type="button" class="button" @click=${() => this.runAndReport(() => this.search.open())}><span aria-hidden="true">＋</span>${t('plan.add')}</button>
+        <span class="pl-handout">${this.handout.template()}</span>
+        <button type="button" class="button" aria-expanded=${String(this.pane === 'more')} @click=${more}>${t(taught ? 'plan.more.taught' : 'plan.more')}</button>
+        <button type="button" class="button primary" ?disabled=${!this.parts.length} @click=${() => this.teach()}>${t('plans.teach')}</button></div></header>`;
   }
 
-  copyPlan() {
-    return this.runAndReport(async () => {
-      location.href = addressOf(await storePlan(this.plan));
-      this.isUnsaved = false;
-      this.draft?.discard();
-      location.reload();
-    });
-  }
-
-  remove() {
+  notices() {
     const {t} = this.i18n;
-    const ask = (/** @type {boolean} */ sure) => () => {
-      this.sure = sure;
-      this.draw();
+    const {removed, saveError, upload} = this;
+    const button = (/** @type {string} */ key, /** @type {() => unknown} */ run) =>
+      html`<button type="button" class="button small" @click=${run}>${t(key)}</button>`;
+    const notice = (/** @type {string} */ name, /** @type {string} */ text, /** @type {unknown[]} */ ...buttons) =>
+      html`<p class="pl-tools pl-notice ${name}"><span data-announce=${name === 'pl-undescribed' ? nothing : 'result'}>${text}</span>${buttons}</p>`;
+    const sides = /** @type {const} */ (['mine', 'theirs']).map(it =>
+      button(`plan.conflict.${it}`, () => this.save(it)),
+    );
+    const undescribed = this.parts.filter(lacksDescription);
+    const describe = button('plan.describe', () => this.askForDescription(undescribed[0]));
+    const isConflict = saveError?.code === 'plan-conflict';
+    return html`<div class="pl-notices">
+      ${isConflict ? notice('pl-problem pl-conflict', t('errors.plan-conflict'), ...sides) : nothing}
+      ${saveError && !isConflict ? notice('pl-problem', this.sentenceOf(saveError)) : nothing}
+      ${this.problem ? notice('pl-problem', this.problem) : nothing}
+      ${upload ? notice('', t('plan.deck.progress', upload)) : nothing}
+      ${
+        removed
+          ? notice(
+              '',
+              t('plan.removed', {number: removed.index + 1}),
+              button('plan.restore', () => this.runAndReport(() => this.restore(removed))),
+            )
+          : nothing
+      }
+      ${undescribed.length && !upload ? notice('pl-undescribed', t('plan.undescribed', {count: undescribed.length}), describe) : nothing}</div>`;
+  }
+
+  side() {
+    const {t} = this.i18n;
+    if (this.pane === 'part') return this.partPane.template(this.parts.length ? this.partFields() : {});
+    const close = () => {
+      this.showPane('part');
+      focusCard(this, this.chosen);
     };
-    if (!this.sure)
-      return html`<button type="button" class="quiet" data-focus @click=${ask(true)}>${t('plan.delete')}</button>`;
-    const away = () =>
-      this.runAndReport(async () => {
-        await forget(this.key);
-        remember(this.key, null);
-        this.isUnsaved = false;
-        location.href = `${BASE}/plans`;
-      });
-    return html`<span><span tabindex="-1" data-focus>${t('plan.delete.sure')}</span> <button type="button" class="button" @click=${away}>${t('class.yes')}</button>
-      <button type="button" class="quiet" @click=${ask(false)}>${t('class.cancel')}</button></span>`;
+    const {question} = this.search;
+    const adding = question
+      ? t('plan.scenario.choose')
+      : t(this.parts.length ? 'plan.add.after' : 'plan.add', {number: this.nextPlace});
+    return html`<section class="fs-pane" aria-labelledby="fs-other" @keydown=${(/** @type {KeyboardEvent} */ e) => e.key === 'Escape' && !e.isComposing && close()}>
+      <header><h2 id="fs-other">${this.pane === 'add' ? adding : t('plan.headline')}</h2><button type="button" class="round" aria-label=${t('storyboard.close')} @click=${close}>×</button></header>
+      <div class="fs-body">${this.pane === 'add' ? this.search.template() : this.settings.template()}</div></section>`;
+  }
+
+  partFields() {
+    const {t} = this.i18n;
+    const {chosen} = this;
+    const {part, lacks} = this.entries[chosen];
+    const number = {number: chosen + 1};
+    const setMinutes = (/** @type {number} */ minutes) => this.addMinutes(part, minutes - part.minutes);
+    const arrow = (/** @type {string} */ sign, /** @type {string} */ key, /** @type {number} */ to) =>
+      html`<button type="button" class="button" aria-label=${t(key, number)} title=${t(key, number)} aria-disabled=${this.parts[to] ? nothing : 'true'} @click=${() => this.move(chosen, to)}>${sign}</button>`;
+    return {
+      length: html`<label class="pl-minutes">${numberField(t('plan.minutes', number), part.minutes, [1, MAX_PART_MINUTES], setMinutes)} ${t('plan.min')}</label>`,
+      fields: html`<div class="pl-fields">${this.form.template(part)}${lacks ? html`<p class="pl-notice pl-lacks">${t('plan.lacks', {what: lacks})}</p>` : nothing}</div>`,
+      tools: html`<button type="button" class="quiet" aria-label=${t('plan.remove', number)} @click=${() => this.remove(chosen)}>${t('plan.remove.short')}</button>
+        <span class="pl-moves">${arrow('←', 'plan.earlier', chosen - 1)}${arrow('→', 'plan.later', chosen + 1)}</span>`,
+    };
   }
 }
 

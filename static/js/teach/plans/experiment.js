@@ -5,6 +5,7 @@ import {live} from '../../../vendor/lit-html/directives/live.js';
 import {BASE} from '../../core/base.js';
 import {experimentUrl, linkIn, packExperiment, unpackExperiment} from '../../core/experiment-link.js';
 import {packJournal, unpackJournal} from '../../core/link.js';
+import {choiceFields} from './choices.js';
 
 /** @import {PartForm} from './part.js' */
 
@@ -49,12 +50,13 @@ export function experimentFields(form, part) {
   const {t} = form.i18n;
   const set = async (/** @type {{target: HTMLInputElement}} */ e) => {
     await takeLink(part, e.target.value);
+    form.languages.states.delete(part); // its title may be in the other language
     form.changed();
   };
   const link = PACKED.test(part.moment ?? '') ? experimentUrl(location.origin + BASE, part.moment, '') : '';
-  return html`<label class="h-field">${t('plan.experiment.link')}<input type="text" placeholder=${t('plan.experiment.how')} .value=${live(link || part.moment || '')} @input=${set}></label>
+  return html`<label class="fs-field">${t('plan.experiment.link')}<input type="text" placeholder=${t('plan.experiment.how')} .value=${live(link || part.moment || '')} @input=${set}></label>
     ${link ? html`<a class="quiet" href=${link} target="_blank" rel="noopener">${t('plan.moment.look')}</a>` : nothing}
-    ${form.words((part.title ??= {}), 'plan.experiment.title')}${ownQuestion(form, part)}`;
+    ${form.words(part, 'title', 'plan.experiment.title')}${ownQuestion(form, part)}${form.languages.template(part)}`;
 }
 
 /** By link: what words its question, null if it has none, or undefined while that is unknown.
@@ -78,13 +80,13 @@ function readyQuestion(form, moment = '') {
   const {t} = form.i18n;
   if (PACKED.test(moment) && !questions.has(moment)) findQuestion(form, moment);
   const word = questions.get(moment);
-  if (!word) return word === null ? html`<p class="pl-said">${t('plan.experiment.text')}</p>` : nothing;
+  if (!word) return word === null ? html`<p class="fs-help">${t('plan.experiment.text')}</p>` : nothing;
   const {text, choices, truth, reason} = word();
   const item = (/** @type {string} */ choice, /** @type {number} */ i) =>
     i === truth
       ? html`<li class="right">${choice} <span role="img" aria-label=${t('class.question.right')}>✓</span></li>`
       : html`<li>${choice}</li>`;
-  return html`<div class="pl-ready"><p>${text}</p><ul>${choices.map(item)}</ul><p class="pl-said">${reason}</p></div>`;
+  return html`<div class="pl-ready"><p>${text}</p><ul>${choices.map(item)}</ul><p class="fs-help">${reason}</p></div>`;
 }
 
 /** @param {PartForm} form @param {any} part */
@@ -97,6 +99,6 @@ function ownQuestion(form, part) {
   };
   const toggle = html`<button type="button" class="quiet" @click=${turn}>${t(part.choices ? 'plan.experiment.ours' : 'plan.experiment.own')}</button>`;
   if (!part.choices) return html`${readyQuestion(form, part.moment)}<div class="pl-tools">${toggle}</div>`;
-  return html`${form.words((part.text ??= {}), 'class.ask.text')}${form.choices(part)}
-    ${form.words((part.explanation ??= {}), 'plan.explanation')}<div class="pl-tools">${toggle}</div>`;
+  return html`${form.words(part, 'text', 'class.ask.text')}${choiceFields(form, part)}
+    ${form.words(part, 'explanation', 'plan.explanation')}<div class="pl-tools">${toggle}</div>`;
 }

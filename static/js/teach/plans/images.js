@@ -19,7 +19,7 @@ const BASE64 = /"[\w+/=\\]{1000}[\w+/=\\]*[\w+/=]/g;
 const RASTER = /^image\/(png|jpeg|webp|gif|avif|bmp)$/;
 
 /** @param {string} id */
-export const imageAddress = id => `${BASE}/api/images/${id}`;
+const imageAddress = id => `${BASE}/api/images/${id}`;
 
 /** @param {Blob} blob @returns {Promise<string>} */
 const base64Of = blob =>

@@ -4,14 +4,16 @@ import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {live} from '../../../vendor/lit-html/directives/live.js';
 import {BASE} from '../../core/base.js';
 import {pickedFile, readTextFile} from '../../core/textfile.js';
+import {load as loadLesson} from '../../learn/lesson/own.js';
+import {translated} from '../storyboard/card.js';
 import {choiceFields} from './choices.js';
 import {PACKED, experimentFields, momentIn} from './experiment.js';
+import {setField} from './fields.js';
+import {Languages} from './languages.js';
 import {PracticeFields} from './practice.js';
-import {ScenarioChooser} from './scenarios.js';
 import {slideFields} from './slide.js';
 
 const ASKS = ['choices', 'number', 'node', 'text'];
-const LANGS = /** @type {const} */ (['en', 'zh']);
 /** What a scenario that is written here begins as. */
 const EXAMPLE = `protocol = "raft"
 nodes = 5
@@ -28,19 +30,12 @@ do = "crash n1"
 
 /** A part that has just been added. @param {string} kind @returns {any} */
 export function fresh(kind) {
-  if (kind === 'lesson') return {kind, minutes: 12, lesson: 'raft-election'};
   if (kind === 'build') return {kind, minutes: 20};
   if (kind === 'experiment') return {kind, minutes: 5};
-  if (kind === 'scenario') return {kind, minutes: 5, scenario: '10-leader-crash'};
+  if (kind === 'scenario') return {kind, minutes: 5, toml: EXAMPLE};
   if (kind === 'practice') return {kind, minutes: 6, skill: 'raft-electable'};
   if (kind === 'question') return {kind, minutes: 3, ask: 'choices', text: {}, choices: [{}, {}]};
   return {kind, minutes: {slide: 2, break: 10}[kind] ?? 5, text: {}};
-}
-
-/** A field that is left empty is not in the plan. @param {any} part @param {string} key @param {string} value */
-function setField(part, key, value) {
-  if (value) part[key] = value;
-  else delete part[key];
 }
 
 /** The answers that a question had under each way of answering. @type {WeakMap<object, Record<string, object>>} */
@@ -54,44 +49,44 @@ function setAsk(part, ask) {
   Object.assign(part, {ask, choices: ask === 'choices' ? [{}, {}] : undefined, truth: undefined}, answers[ask]);
 }
 
-/** @typedef {object} Editor what the fields need of the page
- * @property {import('../../types.js').Ctx['i18n']} i18n
- * @property {string} key of the plan
- * @property {(part: any) => unknown} estimateMinutes
- * @property {Map<string, any[]>} previews each saved text of a slide, parsed
- * @property {() => void} onChange
- * @property {(take: (value: string) => unknown) => (e: Event) => void} edits
- * @property {() => void} draw
- * @property {(part: object) => void} askForDescription
- * @property {(work: () => Promise<any>, place?: any) => Promise<boolean>} runAndReport */
-
 export class PartForm {
-  /** @param {Editor} editor @param {any[]} lessons @param {any[]} scenarios */
+  /** @param {import('./edit-main.js').Editor} editor @param {any[]} lessons @param {any[]} scenarios */
   constructor(editor, lessons, scenarios) {
+    const draw = () => editor.draw();
     this.editor = editor;
     this.i18n = editor.i18n;
     this.lessons = lessons;
+    this.scenarios = scenarios;
     this.changed = () => editor.onChange();
-    this.practice = new PracticeFields(this.i18n, () => editor.draw());
-    this.scenarios = new ScenarioChooser(this.i18n, scenarios, this.changed, () => editor.draw());
+    this.practice = new PracticeFields(this.i18n, draw);
+    this.languages = new Languages(this.i18n, draw, this.changed);
+  }
+
+  /** A lesson that a visitor has brought is in no list, but may be in the plan. @param {any[]} parts */
+  async loadLessonsOf(parts) {
+    for (const {lesson: name} of parts) {
+      if (!name || this.lessons.some(it => it.name === name)) continue;
+      this.lessons.push(await loadLesson(name).catch(() => ({name, steps: []})));
+      this.editor.draw();
+    }
   }
 
   /** @param {any} part */
   template(part) {
     if (part.kind === 'lesson') return this.lesson(part);
-    if (part.kind === 'build') return html`<p class="pl-said">${this.i18n.t('plan.build.text')}</p>`;
+    if (part.kind === 'build') return html`<p class="fs-help">${this.i18n.t('plan.build.text')}</p>`;
     if (part.kind === 'experiment') return experimentFields(this, part);
     if (part.kind === 'slide') return slideFields(this, part);
-    if (part.kind === 'scenario') return this.scenario(part);
-    if (part.kind === 'practice') return this.practice.template(part, 'h-field', this.changed);
+    if (part.kind === 'scenario') return this.ownScenario(part);
+    if (part.kind === 'practice') return this.practice.template(part, 'fs-field', this.changed);
     if (part.kind === 'question') return this.question(part);
-    return html`${this.words((part.text ??= {}), `plan.${part.kind}.text`)}${part.kind === 'explore' ? this.moment(part) : nothing}`;
+    return html`${this.words(part, 'text', `plan.${part.kind}.text`)}${this.languages.template(part)}${part.kind === 'explore' ? this.moment(part) : nothing}`;
   }
 
   /** @param {string} key @param {string[][]} offered names and their labels
    * @param {string} chosen @param {(value: string) => void} take */
   choice(key, offered, chosen, take) {
-    return html`<label class="h-field">${this.i18n.t(key)}<select @change=${this.editor.edits(take)}>${offered.map(([name, label]) => html`<option value=${name} .selected=${live(name === chosen)}>${label}</option>`)}</select></label>`;
+    return html`<label class="fs-field">${this.i18n.t(key)}<select @change=${this.editor.edits(take)}>${offered.map(([name, label]) => html`<option value=${name} .selected=${live(name === chosen)}>${label}</option>`)}</select></label>`;
   }
 
   /** @param {any} part */
@@ -99,25 +94,20 @@ export class PartForm {
     const {steps: ids, begin} = this.lessons.find(({name}) => name === part.lesson) ?? {steps: []};
     const {t} = this.i18n;
     const lang = this.i18n.lang();
-    const lessons = this.lessons.map(({name, title}) => [name, title[lang] ?? title.en]);
     const steps = /** @type {string[]} */ (ids).map((id, i) => [id, `${i + 1} · ${begin?.[lang][i] ?? id}`]);
-    const set = (/** @type {string} */ key, /** @type {string} */ value) => {
-      setField(part, key, value);
-      this.editor.estimateMinutes(part);
-    };
-    return html`${this.choice('plan.kind.lesson', lessons, part.lesson, value => {
-      for (const key of ['from', 'to', 'hide', 'notes']) delete part[key];
-      set('lesson', value);
-    })}<div class="pl-two">${this.choice('plan.from', [['', t('plan.from.first')], ...steps], part.from ?? '', value => set('from', value))}
-      ${this.choice('plan.to', [['', t('plan.to.last')], ...steps], part.to ?? '', value => set('to', value))}</div>`;
+    const end = (/** @type {string} */ key, /** @type {string} */ whole) =>
+      this.choice(`plan.${key}`, [['', t(whole)], ...steps], part[key] ?? '', value =>
+        this.editor.changeSteps(part, () => setField(part, key, value)),
+      );
+    return html`<div class="pl-two">${end('from', 'plan.from.first')}${end('to', 'plan.to.last')}</div>`;
   }
 
-  /** A button that picks a file. What is wrong with the file is said at that part. @param {any} part @param {string} key
+  /** A button that picks a file. @param {string} key
    * @param {string} accept @param {(file: File) => Promise<any>} take */
-  fileButton(part, key, accept, take) {
+  fileButton(key, accept, take) {
     const pick = (/** @type {Event} */ e) => {
       const file = pickedFile(e);
-      if (file) this.editor.runAndReport(() => take(file), part);
+      if (file) this.editor.runAndReport(() => take(file));
     };
     return html`<label class="button small pl-file">${this.i18n.t(key)}<input type="file" accept=${accept} @change=${pick}></label>`;
   }
@@ -135,15 +125,18 @@ export class PartForm {
       delete part.toml;
       delete part.scenario;
       delete part.at;
-      if (part.kind === 'scenario') part.scenario = fresh('scenario').scenario;
       this.changed();
     };
-    const file = this.fileButton(part, 'plan.toml.file', '.toml', async picked => set(await readTextFile(picked)));
-    const removal = html`<button type="button" class="quiet" @click=${remove}>${t('plan.toml.remove')}</button>`;
+    const file = this.fileButton('plan.toml.file', '.toml', async picked => set(await readTextFile(picked)));
+    const removal =
+      part.kind === 'question'
+        ? html`<button type="button" class="quiet" @click=${remove}>${t('plan.toml.remove')}</button>`
+        : nothing;
+    if (part.kind === 'scenario' && part.scenario) return nothing;
     if (part.toml === undefined)
       return html`<div class="pl-tools">${file}<button type="button" class="quiet" @click=${() => set(EXAMPLE)}>${t('plan.toml.write')}</button>
-        ${part.kind === 'question' && part.scenario ? removal : nothing}</div>`;
-    return html`<label class="h-field">${t('plan.toml')}<textarea class="pl-code" rows="8" spellcheck="false" .value=${live(part.toml)} @input=${(/** @type {any} */ e) => set(e.target.value)}></textarea></label>
+        ${part.scenario ? removal : nothing}</div>`;
+    return html`<label class="fs-field">${t('plan.toml')}<textarea class="pl-code" rows="8" spellcheck="false" .value=${live(part.toml)} @input=${(/** @type {any} */ e) => set(e.target.value)}></textarea></label>
       <div class="pl-tools">${file}${removal}
         <a class="quiet" href=${`${BASE}/manual/scenarios`} target="_blank" rel="noopener">${t('plan.toml.help')}</a></div>`;
   }
@@ -153,55 +146,51 @@ export class PartForm {
     const {t} = this.i18n;
     if (part.toml === undefined && !part.scenario) return html`${this.moment(part)}${this.ownScenario(part)}`;
     const setTime = this.editor.edits(value => setField(part, 'at', value.trim()));
-    return html`${this.scenario(part)}<label class="h-field">${t('plan.at')}<input type="text" maxlength="64" placeholder="0ms" .value=${live(part.at ?? '')} @input=${setTime}></label>`;
+    return html`${this.scenario(part)}<label class="fs-field">${t('plan.at')}<input type="text" maxlength="64" placeholder="0ms" .value=${live(part.at ?? '')} @input=${setTime}></label>`;
   }
 
-  /** @param {any} part */
+  /** @param {any} part a question */
   scenario(part) {
-    return html`${part.toml === undefined ? this.scenarios.template(part) : nothing}${this.ownScenario(part)}`;
+    const {editor, i18n} = this;
+    if (part.toml !== undefined) return this.ownScenario(part);
+    const title = this.scenarios.find(({name}) => name === part.scenario)?.title ?? {en: part.scenario};
+    return html`<p class="pl-tools"><b>${translated(title, i18n)}</b>
+        <button type="button" class="button" @click=${() => editor.runAndReport(() => editor.search.open(part))}>${i18n.t('plan.scenario.choose')}</button></p>
+      ${this.ownScenario(part)}`;
   }
 
-  /** In one language or in both. @param {Record<string, string>} texts @param {string} key */
-  words(texts, key, {rows = 2, most = 300} = {}) {
-    const {t} = this.i18n;
-    return html`<div class="pl-two">${LANGS.map(
-      lang => html`<label class="h-field">${t(key)} · ${t(`plan.lang.${lang}`)}<textarea rows=${rows} maxlength=${most} lang=${lang} .value=${live(texts[lang] ?? '')}
-      @input=${this.editor.edits(value => setField(texts, lang, value))}></textarea></label>`,
-    )}</div>`;
+  /** A field for each language that is shown. @param {any} part @param {string} name of its text @param {string} key of the label */
+  words(part, name, key, {rows = 2, most = 300} = {}) {
+    return this.languages.of(part).langs.map(
+      lang => html`<label class="fs-field">${this.languages.label(part, this.i18n.t(key), lang)}<textarea rows=${rows} maxlength=${most} lang=${lang}
+        .value=${live(part[name]?.[lang] ?? '')} @input=${this.writes(part, () => (part[name] ??= {}), lang)}></textarea></label>`,
+    );
+  }
+
+  /** A listener for the field of a text in one language. @param {any} part @param {() => Record<string, string>} texts @param {string} lang */
+  writes(part, texts, lang) {
+    return this.editor.edits(value => {
+      this.languages.of(part).isEdited = true;
+      setField(texts(), lang, value);
+    });
   }
 
   /** @param {any} part */
   question(part) {
     const {t} = this.i18n;
     const kinds = ASKS.map(name => [name, t(`class.kind.${name}`)]);
-    return html`${this.words(part.text, 'class.ask.text')}
-      <div class="pl-two">${this.choice('plan.answers', kinds, part.ask, value => {
-        setAsk(part, value);
-      })}${this.truth(part)}</div>
-      ${part.ask === 'choices' ? this.choices(part) : nothing}${this.words((part.explanation ??= {}), 'plan.explanation')}${this.run(part)}`;
-  }
-
-  /** @param {any} part */
-  choices(part) {
-    return choiceFields(this, part, LANGS);
-  }
-
-  /** @param {string} label @param {string} lang */
-  labelIn(label, lang) {
-    return `${label} · ${this.i18n.t(`plan.lang.${lang}`)}`;
-  }
-
-  /** A listener for the field of a text in one language. @param {Record<string, string>} texts @param {string} lang */
-  writes(texts, lang) {
-    return this.editor.edits(value => setField(texts, lang, value));
+    return html`${this.words(part, 'text', 'class.ask.text')}
+      <div class="pl-two">${this.choice('plan.answers', kinds, part.ask, value => setAsk(part, value))}${this.truth(part)}</div>
+      ${part.ask === 'choices' ? choiceFields(this, part) : nothing}${this.words(part, 'explanation', 'plan.explanation')}
+      ${this.languages.template(part)}${this.run(part)}`;
   }
 
   /** @param {any} part */
   truth(part) {
     const {t} = this.i18n;
     if (part.ask === 'choices') return nothing;
-    return html`<label class="h-field">${t('plan.truth')}<input type="text" maxlength="64" placeholder=${t('plan.truth.none')} .value=${live(part.truth ?? '')}
-      @input=${this.editor.edits(value => setField(part, 'truth', value.trim()))}></label>`;
+    return html`<label class="fs-field">${t('plan.truth')}<input type="text" maxlength="64" placeholder=${t('plan.truth.none')} .value=${live(part.truth ?? '')}
+      @input=${this.editor.edits(value => setField(part, 'truth', value.trimStart()))}></label>`;
   }
 
   /** A link to a moment of any room; its picture stands on the stage. @param {any} part */
@@ -212,7 +201,7 @@ export class PartForm {
       this.changed();
     };
     const link = PACKED.test(part.moment ?? '') ? `${location.origin}${BASE}/open#j=${part.moment}` : '';
-    return html`<label class="h-field">${t('plan.moment')}<input type="text" placeholder=${t(part.kind === 'question' && part.ask !== 'node' ? 'plan.moment.no-picture' : 'plan.moment.none')} .value=${live(link || part.moment || '')} @input=${set}></label>
+    return html`<label class="fs-field">${t('plan.moment')}<input type="text" placeholder=${t(part.kind === 'question' && part.ask !== 'node' ? 'plan.moment.no-picture' : 'plan.moment.none')} .value=${live(link || part.moment || '')} @input=${set}></label>
       ${link ? html`<a class="quiet" href=${link} target="_blank" rel="noopener">${t('plan.moment.look')}</a>` : nothing}`;
   }
 }

@@ -64,13 +64,6 @@ export const forget = key => fetchJson('/api/plan', {method: 'DELETE'}, bearer(k
 /** @param {string} key @param {string} data in base64 @returns {Promise<string>} the image's id */
 export const addImage = async (key, data) => (await postJson('/api/plan/images', {data}, bearer(key))).id;
 
-/** @param {string} key @returns {Promise<Record<string, any[]>>} each text of its slides, parsed */
-export const loadPreviews = key => fetchJson('/api/plan/slides', {}, bearer(key));
-
-/** The minutes of a part by the storyboard's rule. @param {object} part @returns {Promise<number>} */
-export const loadEstimate = async part =>
-  (await postJson('/api/plans/storyboard', {plan: {version: 1, title: {en: '-'}, parts: [part]}})).parts[0].estimate;
-
 /** The classes that this browser has led from that plan. @param {string} key @returns {Promise<any[]>} */
 export const loadClasses = key => fetchJson('/api/classes', {}, bearer(key));
 

@@ -10,6 +10,6 @@ export function taughtClasses(classes, i18n) {
   const item = (/** @type {any} */ {code, ended, opened, students, title, url}) =>
     html`<li><a href=${url}>${title[i18n.lang()] || Object.values(title)[0]}</a>
       <span>${dateText(opened, i18n)} · ${t('taught.students', {count: students})} · ${code}${ended ? nothing : html` · <b>${t('taught.open')}</b>`}</span></li>`;
-  return html`<section class="card taught-classes" aria-labelledby="taught-title"><h2 id="taught-title">${t('taught.title')}</h2>
+  return html`<section class="taught-classes" aria-labelledby="taught-title"><h3 id="taught-title">${t('taught.title')}</h3>
     <ul role="list" tabindex="0">${classes.map(item)}</ul></section>`;
 }

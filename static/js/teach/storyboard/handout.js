@@ -4,7 +4,7 @@ import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {h} from '../../core/dom.js';
 import {cardContent, loadPictures, pictureAddress, pictured, stepsOf, translated} from './card.js';
 
-/** @import {Board} from './storyboard.js' */
+/** @import {Board} from './types.js' */
 /** @import {Card} from '../class/wire.js' */
 /** @import {I18n} from '../../core/i18n.js' */
 
@@ -37,12 +37,42 @@ function partOf({kind, title, screens}, i18n, hasAnswers) {
 }
 
 /** @param {Board} board @param {I18n} i18n @param {boolean} hasAnswers to the votes */
-export async function printHandout({plan, parts}, i18n, hasAnswers) {
+async function printHandout(board, i18n, hasAnswers) {
+  const {plan, parts} = structuredClone(board); // or the sheet would take the elements of the slide that is shown
   removeHandout();
   const sheet = document.body.appendChild(h('article', {class: 'sb-handout'}));
   render(html`<h1>${translated(plan.title, i18n)}</h1>${parts.map(it => partOf(it, i18n, hasAnswers))}`, sheet);
   await loadPictures(sheet.querySelectorAll('img'));
   if (sheet.isConnected) print();
+}
+
+/** The button that prints, and its option. */
+export class Handout {
+  hasAnswers = false;
+  isPrinting = false;
+
+  /** @param {I18n} i18n @param {() => void} draw @param {() => Promise<Board|null>} load */
+  constructor(i18n, draw, load) {
+    this.i18n = i18n;
+    this.draw = draw;
+    this.load = load;
+  }
+
+  async print() {
+    if (this.isPrinting) return;
+    this.isPrinting = true;
+    this.draw();
+    const board = await this.load();
+    if (board) await printHandout(board, this.i18n, this.hasAnswers);
+    this.isPrinting = false;
+    this.draw();
+  }
+
+  template() {
+    const {t} = this.i18n;
+    return html`<button type="button" class="button" @click=${() => this.print()}>${t(this.isPrinting ? 'storyboard.printing' : 'storyboard.print')}</button>
+      <label class="fs-tick"><input type="checkbox" .checked=${this.hasAnswers} @change=${() => (this.hasAnswers = !this.hasAnswers)}> ${t('storyboard.answers')}</label>`;
+  }
 }
 
 export const removeHandout = () => document.querySelector('.sb-handout')?.remove();

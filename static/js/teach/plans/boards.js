@@ -1,0 +1,63 @@
+/** The screens of the parts in the editor. The server is asked only about parts that have changed. */
+
+import {postJson} from '../../core/api.js';
+
+/** @import {Entry, Part} from '../storyboard/types.js' */
+/** @typedef {Part|{lacks: string}} Answer */
+
+/** The first cards appear while the server still runs the lessons of the later ones. */
+const PARTS_PER_REQUEST = 10;
+
+/** A part without what does not change its screens. @param {any} part */
+const essenceOf = ({notes: _notes, hidden: _hidden, ...part}) => JSON.stringify({...part, minutes: 1});
+
+export class Boards {
+  /** By a part's essence. @type {Map<string, Promise<Answer>>} */
+  asked = new Map();
+  /** The newest answer about each part. It stays while the teacher types. @type {WeakMap<object, Answer>} */
+  latest = new WeakMap();
+
+  /** @param {() => void} draw */
+  constructor(draw) {
+    this.draw = draw;
+  }
+
+  /** @param {any} part @returns {Entry} */
+  entryOf(part) {
+    const answer = this.latest.get(part);
+    return answer && 'lacks' in answer ? {id: part, part, lacks: answer.lacks} : {id: part, part, board: answer};
+  }
+
+  /** @param {any[]} parts @returns {Promise<Answer[]>} about the parts as they are now */
+  ask(parts) {
+    const essences = parts.map(essenceOf);
+    const missing = [...new Set(essences)].filter(it => !this.asked.has(it));
+    if (missing.length) {
+      const request = postJson('/api/plans/parts', {parts: missing.map(it => JSON.parse(it))});
+      request.catch(() => missing.map(it => this.asked.delete(it)));
+      for (const [i, essence] of missing.entries())
+        this.asked.set(
+          essence,
+          request.then(answers => answers[i]),
+        );
+    }
+    return Promise.all(essences.map(it => /** @type {Promise<Answer>} */ (this.asked.get(it))));
+  }
+
+  /** @param {any[]} parts */
+  async update(parts) {
+    for (let at = 0; at < parts.length; at += PARTS_PER_REQUEST) {
+      const some = parts.slice(at, at + PARTS_PER_REQUEST);
+      const essences = some.map(essenceOf);
+      const answers = await this.ask(some);
+      for (const [i, part] of some.entries()) if (essenceOf(part) === essences[i]) this.latest.set(part, answers[i]);
+      this.draw();
+    }
+  }
+
+  /** The minutes that a lesson's screens take, or 0 while it is unfinished. @param {any} part */
+  async estimate(part) {
+    const [answer] = await this.ask([part]);
+    return 'lacks' in answer ? 0 : answer.estimate;
+  }
+}
