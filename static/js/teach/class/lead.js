@@ -436,7 +436,7 @@ export class LeadView {
           }}><span>${t(`class.kind.${kind}`)}</span></label>`,
       )}</div>
       <label class="k-field"><span>${t('class.ask.text')}</span><textarea name="text" data-focus rows="2" maxlength="300" required .defaultValue=${this.predicting?.suggestion ?? ''}></textarea></label>
-      ${this.kind === 'choices' ? html`<label class="k-field"><span>${t('class.ask.choices')}</span><textarea name="choices" rows="4" required></textarea></label>` : nothing}
+      <label class="k-field" ?hidden=${this.kind !== 'choices'}><span>${t('class.ask.choices')}</span><textarea name="choices" rows="4" required ?disabled=${this.kind !== 'choices'}></textarea></label>
       <div class="k-row"><button class="button primary">${t('class.ask.send')}</button>${this.button('class.cancel', () => this.toggle(''))}</div></form></section>`;
   }
 
