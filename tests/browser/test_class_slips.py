@@ -30,9 +30,8 @@ def test_the_lead_learns_who_can_join_and_has_the_link_at_hand(open_page: OpenPa
     expect(lead.locator(".k-invite .button")).to_have_text("Copied")
     manual = lead.get_by_role("link", name="How to run one").get_attribute("href")
     assert "Running a server for others" in served.http.get(manual or "").text
+    expect(wall.locator(".k-no-way")).to_be_visible()
     lead.keyboard.press("PageDown")
-    expect(wall.locator(".k-join .k-no-way")).to_be_visible()
-    held.phone("Ada")
     expect(wall.locator(".k-no-way")).to_have_count(0)
 
 

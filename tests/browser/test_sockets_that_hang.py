@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.held import on_plan
+from tests.browser.held import CONTEXT, on_plan
 
 LESSON = {"kind": "lesson", "minutes": 5, "lesson": "raft-election"}
 HANGING = """window.WebSocket = class {
@@ -28,7 +28,7 @@ def test_sockets_open_with_60_kilobytes_of_cookies(open_page, served):
     expect(held.lead.get_by_role("button", name="Lower the hand")).to_be_attached()
     assert not room.value.is_closed()
     assert not line.value.is_closed()
-    expect(phone.get_by_text("No WebSocket could be opened")).to_have_count(0)
+    assert not phone.evaluate(f"{CONTEXT}.connection.usesHttp")
     phone.context.clear_cookies()
 
 
@@ -36,7 +36,6 @@ def test_sockets_open_with_60_kilobytes_of_cookies(open_page, served):
 def test_sockets_without_an_answer_give_way_to_server_sent_events(open_page, served):
     held = on_plan(open_page, served, LESSON)
     phone = held.phone("Ada", script=HANGING)
-    expect(phone.locator(".k-line")).to_contain_text("No WebSocket could be opened")
     phone.wait_for_selector(".ready .node")
     phone.get_by_role("button", name="Raise hand").click()
     expect(held.lead.get_by_role("button", name="Lower the hand")).to_be_attached()

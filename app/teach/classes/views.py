@@ -10,7 +10,15 @@ import msgspec
 from msgspec.structs import replace
 
 from app.teach.classes.ballots import said_by
-from app.teach.classes.plan import AnyPart, BreakPart, ExplorePart, QuestionPart, VoicesPart
+from app.teach.classes.plan import (
+    AnyPart,
+    BreakPart,
+    ExperimentPart,
+    ExplorePart,
+    QuestionPart,
+    VoicesPart,
+    question_by_language,
+)
 from app.teach.classes.practice.views import diagnoses_of, result_of_round, sheet_for, view_of_round
 from app.teach.classes.released import response_of, solved_at_home, solved_challenges
 from app.teach.classes.state import ClassState, Person, Progress, Question
@@ -134,6 +142,7 @@ def _question(state: ClassState, q: Question, here: Iterable[Person]) -> dict[st
         "closed": q.closed,
         "lasted": q.lasted,
         "predicts": q.predicts,
+        "isGenerated": _is_generated(state, q),
     }
     if q.phase != "revealed":
         return shown
@@ -146,6 +155,13 @@ def _question(state: ClassState, q: Question, here: Iterable[Person]) -> dict[st
         | {"explanation": state.explanation_of(q), "explained": q.id == state.explained}
         | ({} if q.outcome is None else {"outcome": q.outcome})
     )
+
+
+def _is_generated(state: ClassState, q: Question) -> bool:
+    """Return whether the desk has worded a prediction. What the lead types in class has no `words`."""
+    part = state.parts[q.part] if state.parts else None
+    own = part.question if isinstance(part, ExperimentPart) else None
+    return bool(q.predicts and q.words) and not (own and q.words == question_by_language(own))
 
 
 def _on_the_wall(state: ClassState, q: Question) -> dict[str, Any]:

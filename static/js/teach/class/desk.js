@@ -232,15 +232,14 @@ export class Desk {
     return this.model.deleted || Boolean(this.model.you?.removed) || this.line.state === 'failed';
   }
 
+  /** Only the lead can act on the server's trouble. Students learn if their answers are at risk, and a wall only that it is stale. */
   state() {
-    const {t} = this.ctx.i18n;
-    if (this.line.state === 'open' && !this.line.kept)
-      return html`<p class="k-line" data-announce>${t('class.unkept')}</p>`;
-    if (this.line.state === 'open' && this.line.usesHttp)
-      return html`<p class="k-line" data-announce>${t('class.fallback')}</p>`;
-    return this.line.state === 'reconnecting'
-      ? html`<p class="k-line" data-announce>${t('class.offline')}</p>`
-      : nothing;
+    const {line} = this;
+    const isOpen = line.state === 'open';
+    let key = line.state === 'reconnecting' ? 'class.offline' : '';
+    if (isOpen && !line.kept && role !== 'projector') key = 'class.unkept';
+    else if (isOpen && line.usesHttp && role === 'lead') key = 'class.fallback';
+    return key ? html`<p class="k-line" data-announce>${this.ctx.i18n.t(key)}</p>` : nothing;
   }
 
   departureNote() {

@@ -24,7 +24,7 @@ export function deskLobby(view) {
   const {code, here, title} = desk.model.everybody;
   const privateLink = link.template();
   return html`<section class="card k-card k-top k-desk-lobby" aria-labelledby="k-lobby"><h2 id="k-lobby">${title[i18n.lang()] || Object.values(title)[0]}</h2>
-      <p>${t('class.at')} <b>${desk.join}</b></p><p class="k-code" translate="no">${code}</p>${localNote(desk)}
+      <p>${t('class.at')} <b>${desk.join}</b></p><p class="k-code" translate="no">${code}</p>${reach(desk)}
       <div class="k-row">${wayInButtons(view)}</div>${helpForPhones(view)}${view.clicker()}
       <p class="k-people"><b>${t('class.here', {count: here})}</b></p>${arrivals(desk)}${heldNames(view)}</section>
     <details class="k-lobby-more"><summary>${t('class.lobby.more')}</summary>${joinLink(view)}
@@ -46,7 +46,8 @@ export function joining(view) {
   const e = model.everybody;
   const code = html`<b class="k-code" translate="no">${e.code}</b>`;
   const address = html`<span>${t('class.at')} <b>${join}</b></span>`;
-  const people = html`<span class="k-people"><b>${t('class.here', {count: e.here})}</b> · ${t('class.following', {count: e.following, of: e.here})}</span>`;
+  const following = e.following < e.here ? ` · ${t('class.following', {count: e.following, of: e.here})}` : nothing;
+  const people = html`<span class="k-people"><b>${t('class.here', {count: e.here})}</b>${following}</span>`;
   if (e.waits)
     return html`<section class="card k-card k-top"><p class="k-address">${address} ${code}</p><p>${people}</p>${waysIn(view)}
       <p class="k-note">${t('class.begin.text')}</p>${heldNames(view)}</section>`;
@@ -55,16 +56,20 @@ export function joining(view) {
 
 /** @param {LeadView} view */
 function waysIn(view) {
-  return html`${localNote(view.desk)}
+  return html`${reach(view.desk)}
     <div class="k-row">${wayInButtons(view)}${view.button('class.frame', () => view.share(), 'quiet')}</div>${helpForPhones(view)}${joinLink(view)}`;
 }
 
 /** @param {LeadView} view */
 const helpForPhones = view => phoneHelp(view.desk, join => showNewAddress(view, join));
 
-/** @param {Desk} desk */
-const localNote = ({ctx, join}) =>
-  isLocal(join) ? html`<p class="k-note">${ctx.i18n.t('class.at.local')}</p>` : nothing;
+/** Who can reach this server. @param {Desk} desk */
+function reach({ctx, join}) {
+  const {t} = ctx.i18n;
+  if (!isPrivate(join)) return html`<p class="k-reach">${t('class.at.public')}</p>`;
+  return html`<p class="k-reach">${t(isLocal(join) ? 'class.at.local' : 'class.at.network')}</p>
+    <p class="k-note">${t('class.at.remote')} <a href=${`${BASE}/manual/deployment`} target="_blank" rel="noopener">${t('class.at.remote.help')}</a></p>`;
+}
 
 /** @param {LeadView} view */
 function wayInButtons(view) {
@@ -82,9 +87,9 @@ function showNewAddress({desk, link}, join) {
   desk.draw();
 }
 
-/** The link for a chat, and whether students at home can open it. @param {LeadView} view */
+/** The link for a chat. @param {LeadView} view */
 export function joinLink(view) {
-  const {ctx, id, join} = view.desk;
+  const {ctx, id} = view.desk;
   const {t} = ctx.i18n;
   const link = addressForOthers(`${BASE}/join?id=${id}`);
   const copyLink = async (/** @type {any} */ e) => {
@@ -94,8 +99,7 @@ export function joinLink(view) {
     view.desk.draw();
   };
   return html`<div class="k-row k-invite"><input readonly .value=${link} aria-label=${t('class.invite')} @focus=${(/** @type {any} */ e) => e.target.select()}>
-      <button type="button" class="button" @click=${copyLink}>${t(view.copyLabel, {keys: COPY_KEYS})}</button></div>
-    ${isPrivate(join) ? html`<p class="k-note">${t('class.at.remote')} <a href=${`${BASE}/manual/deployment`} target="_blank" rel="noopener">${t('class.at.remote.help')}</a></p>` : nothing}`;
+      <button type="button" class="button" @click=${copyLink}>${t(view.copyLabel, {keys: COPY_KEYS})}</button></div>`;
 }
 
 /** Students who do not follow the lead: those who explore, and one who drives. @param {LeadView} view */

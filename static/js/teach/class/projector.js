@@ -22,8 +22,7 @@ export {Desk} from './desk.js';
 /** How large a question is written: as large as there is room for it and for how to join. */
 const SIZES = [1, 0.95, 0.9, 0.85, 0.8, 0.7, 0.6, 0.5];
 /** What needs a column beside the figure. Without it, the figure has the whole width. */
-const IN_COLUMN =
-  ':scope > :not(.k-join, .k-detour, .k-line, .k-full-screen), .k-no-way, .k-grow[aria-expanded="true"]';
+const IN_COLUMN = ':scope > :not(.k-join, .k-detour, .k-line, .k-full-screen), .k-grow[aria-expanded="true"]';
 /** The parts of a question, in the order in which they are read. Once somebody has answered or the lead has pressed on, the first ones wait no longer.
  * A prediction's never do, because its first sentences only repeat the picture. */
 const FIRST = {
@@ -100,14 +99,13 @@ export class ProjectorView {
   /** Small once the class is in, and at a touch the other way round. @param {Says['class']} e */
   code({here, id}) {
     const {ctx, join} = this.desk;
-    const way = waysIn({ctx, join, id}, 200);
-    if (isLocal(join)) return here ? nothing : way;
+    if (isLocal(join)) return nothing;
     const large = this.large ?? !here;
     const turn = () => {
       this.large = !large;
       this.desk.draw();
     };
-    return html`<button type="button" class="k-grow" aria-expanded=${String(large)} @click=${turn}>${way}</button>`;
+    return html`<button type="button" class="k-grow" aria-expanded=${String(large)} @click=${turn}>${waysIn({ctx, join, id}, 200)}</button>`;
   }
 
   /** @param {Step} step */

@@ -16,6 +16,7 @@ import {experimentTitle} from './experiment.js';
 import {USUAL_PERCENT, inWords, nameOf} from './model.js';
 import {NewestInView} from './newest.js';
 import {questionText, explanation, extraTime, forClass, raised, results} from './question.js';
+import {ShortQuestion} from './short-question.js';
 import {StudentSpeech, mistakeIn, verdictOn} from './studentspeech.js';
 import {Turns} from './turns.js';
 import {voicesToVote} from './voices.js';
@@ -88,6 +89,7 @@ export class StudentView {
     this.desk = desk;
     checkRequiredOnSubmit();
     this.challenge = new ChallengeCard(desk);
+    this.shortQuestion = new ShortQuestion(desk);
     this.newest = new NewestInView(desk);
     this.turns = new Turns(desk, PARTS, name => name in PROMPT || pageScrolls());
     this.writing = hasDraft();
@@ -143,6 +145,7 @@ export class StudentView {
     const {count} = this.logs;
     const needsBoard = predictionPhase === 'question' ? count !== 1 : Boolean(predictionPhase) && count > 1;
     document.body.classList.toggle('asked-of-board', needsBoard);
+    this.shortQuestion.fit();
     markOverflow(root);
   }
 
@@ -371,6 +374,7 @@ export class StudentView {
               ? html`<button type="button" class="button primary" data-focus @click=${() => follower.returnToLead()}>${t('class.return')}</button>`
               : this.explore()
         }
+        ${this.shortQuestion.button()}
         <button type="button" class="button k-raise ${you?.hand ? 'up' : ''}" @click=${() => this.moveHand(!you?.hand)}>${raised} ${t(you?.hand ? 'class.hand.down' : 'class.hand.up')}</button>
         <button type="button" class="button k-ask" aria-expanded=${String(this.writing)} @click=${() => this.toggle('writing')}>${t('class.write')}</button>
       </div></div>`;

@@ -20,7 +20,7 @@
  * @typedef {{id: string, kind: string, text: string, choices: string[], messages: Record<string, string>, step: string, part: number,
  *   words: Record<string, {text: string, choices: string[]}>, round: number, phase: 'open'|'closed'|'revealed', count: number, of: number,
  *   planned: boolean, practice: Round|null, truth: string|null, tallies: Counts[], explanation: Record<string, string>,
- *   closed: number, lasted: number, predicts: boolean, explained?: boolean, split?: boolean, grouped?: Record<string, string>, covered?: string[],
+ *   closed: number, lasted: number, predicts: boolean, isGenerated: boolean, explained?: boolean, split?: boolean, grouped?: Record<string, string>, covered?: string[],
  *   key?: string, held?: string[], waiting?: number[], reveal?: string, whyNot?: string[], outcome?: string, awaitsRun?: boolean}} Question */
 /** The last four fields come with the decision, which is `way`.
  * @typedef {{node: string, message: number, voted: number, predicted: number, way: string, counts: Counts, predictions: Counts,
