@@ -242,6 +242,8 @@ class Beat(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=True):
     is_summary: bool = msgspec.field(default=False, name="isSummary")
     cells: tuple[tuple[Name, Name], ...] = ()
     band: Band | None = None
+    words: dict[Literal["en", "zh"], Annotated[str, msgspec.Meta(max_length=300)]] = {}
+    """A teacher's own, which take the place of the key's."""
 
 
 class Step(msgspec.Struct, forbid_unknown_fields=True):

@@ -20,7 +20,7 @@ def test_share_adds_an_experiment_to_a_new_plan_and_then_to_the_same(open_page, 
     room.evaluate("quorumscopeModules.get('js/room/room.js').context.dialogs.exports()")
     for choice, count in (("New plan", 1), ("My class", 2)):
         with room.context.expect_page() as opened:
-            room.get_by_role("link", name="Add to a plan").click()
+            room.get_by_role("link", name="Add to my plan").click()
         page = opened.value
         expect(page.locator("#adding")).to_contain_text("reaches only n4")
         page.locator("#adding").get_by_role("button", name=choice).click()

@@ -103,6 +103,11 @@ class QuestionPart(Part, frozen=True, tag="question", forbid_unknown_fields=True
         return bool(self.scenario or self.toml)
 
 
+MAX_SENTENCES = 48
+SentenceName = Annotated[str, msgspec.Meta(max_length=140)]
+"""A sentence's key in the catalogues, `#`, and which of the story's sentences with that key it is, from 1."""
+
+
 class ExperimentPart(Part, frozen=True, tag="experiment", forbid_unknown_fields=True):
     """An experiment from a link. The class sees it up to its pose, predicts its end, and then sees it run."""
 
@@ -114,10 +119,14 @@ class ExperimentPart(Part, frozen=True, tag="experiment", forbid_unknown_fields=
     choices: Annotated[tuple[dict[Lang, Choice], ...], msgspec.Meta(max_length=MOST_CHOICES)] = ()
     truth: Value | None = None
     explanation: Texts = {}
+    predicts: bool = True
+    """Whether the class votes on its end before the run."""
+    sentences: Annotated[dict[SentenceName, Texts], msgspec.Meta(max_length=MAX_SENTENCES)] = {}
+    """The teacher's words for sentences of its story. They tell the ending, so only the desk gets them."""
 
     @property
     def question(self) -> QuestionPart | None:
-        if not (self.choices or any(self.text.values())):
+        if not self.predicts or not (self.choices or any(self.text.values())):
             return None
         return QuestionPart("choices", self.text, self.choices, self.truth, minutes=self.minutes)
 

@@ -93,6 +93,8 @@ def view_for_desk(at: Position, now: int) -> dict[str, Any]:
         "minutesBefore": sum(it.shown_minutes for it in state.parts[: screen.part]),
         "laterPicture": next((it.picture for it in at.later[1:] if it.picture and not it.is_hidden), ""),
         "question": _own_question(state.parts[screen.part]) if screen.name == "pose" and state.part else None,
+        "predicts": not isinstance(state.part, ExperimentPart) or state.part.predicts,
+        "sentences": state.part.sentences if isinstance(state.part, ExperimentPart) else {},
     }
 
 

@@ -12,6 +12,7 @@ from app.pages.scripts import lenses_of, modules_of
 from app.teach.classes.events import LEAD
 from app.teach.classes.session import Session
 from app.teach.courses.seats import course_of_class
+from app.teach.courses.teachers import OWN_PLAN, has_plan
 from app.teach.web.class_access import (
     AClass,
     assists,
@@ -21,6 +22,7 @@ from app.teach.web.class_access import (
     the_classes,
     the_conductor,
 )
+from app.teach.web.course_access import known_teacher, the_database
 from app.teach.web.course_joining import student_address
 from app.teach.web.homework_pages import practice_page, results_page
 from app.texts import texts_of
@@ -63,6 +65,12 @@ async def projector_page(request: Request, session: AClass) -> Response:
     return await _page(request, session, "projector")
 
 
+async def _own_plan(request: Request, session: Session) -> str:
+    """Return the key of the stored plan that the class follows, if this browser's teacher has that plan."""
+    teacher, id = await known_teacher(request), session.class_facts.plan
+    return OWN_PLAN + id if teacher and await has_plan(the_database(request), teacher.id, id) else ""
+
+
 async def _page(request: Request, session: Session, role: str) -> Response:
     """Render the page of the class's room, with the class around it."""
     hub = the_hub(request)
@@ -89,6 +97,7 @@ async def _page(request: Request, session: Session, role: str) -> Response:
         begin=texts_of(lenses[:1], "picture"), picture=picture, is_secret=is_secret,
         days="" if hub.settings.class_days is None else f"{hub.settings.class_days:g}",
         lesson=bool(state.lesson),
+        own_plan=await _own_plan(request, session) if role == LEAD else "",
         planned=bool(state.parts), has_buttons=state.part is None, program=await program_name(),
         course_id=session.class_facts.course, assistant=role == LEAD and await assists(request, session),
         course=role == LEAD and await has_course(request, session),

@@ -1,4 +1,4 @@
-"""What the editor of a plan needs to show an experiment's question."""
+"""What the editor of a plan needs to show an experiment's question and story."""
 
 import asyncio
 from functools import partial
@@ -27,12 +27,12 @@ class LinkedExperiment(Strict):
 
 @router.post("/plans/experiment")
 async def first_moment(asked: LinkedExperiment, hub: AHub, request: Request) -> Response:
-    """Return a recording of an experiment's marks being given, with the tab to `show` and its `lenses`.
-    Nothing is stored."""
+    """Return a recording of an experiment's marks being given, with the tab to `show`, its `lenses`, the
+    story's `origin` and a look-`ahead`. Nothing is stored."""
     await asyncio.to_thread(check_sizes, Plan(1, {}, (ExperimentPart(asked.moment, minutes=1),)))
     experiment = await asyncio.to_thread(experiment_of, asked.moment)
     config = await asyncio.to_thread(read_journal_config, experiment.journal.config)
     check_journal(config, experiment.journal, hub)
-    run = await take_turn(request, partial(give_marks, experiment))
+    run = await take_turn(request, partial(give_marks, experiment, hub.settings.max_events))
     body = encode(run | {"lenses": lenses_of(experiment.pose.tab[:1])})
     return Response(body, 200, {"Cache-Control": "no-store"}, "application/json")

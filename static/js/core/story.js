@@ -58,6 +58,9 @@ export class Story {
     /** In a class, the plan's experiment: the actions that lead up to it, and whether the stage shows it unchanged.
      * @type {(() => {before: import('../room/actions/action-log.js').LoggedAction[], isOnStage: boolean})|null} */
     this.planned = null;
+    /** In a class, gives the story of the plan's experiment the teacher's own words.
+     * @type {((beats: import('../figure/story/types.js').Beat[], origin: import('../figure/story/types.js').Origin) => import('../figure/story/types.js').Beat[])|null} */
+    this.reword = null;
     this.policy = USUAL_POLICY;
     /** Whether a class is answering it, so that the story must not go on. */
     this.awaitsAnswers = false;

@@ -35,7 +35,9 @@ export function partsOfNarration(ctx, narration, view) {
 }
 
 /** @param {Ctx} ctx @param {import('../story/types.js').Narration} narration @param {import('../../types.js').View} view */
-function sentenceParts(ctx, {key, params, about, event: seq}, view) {
+function sentenceParts(ctx, {key, params, words, about, event: seq}, view) {
+  const own = words?.[ctx.i18n.lang()]?.trim();
+  if (own) return [{text: own}];
   const event = seq ? ctx.store.event(seq) : undefined;
   if (seq) return event ? partsOf(ctx, event, reasonsToTell(event, ctx.lenses).reasons.slice(0, 1)) : null;
   if (ctx.lens.service === WITH_TREE && !about && !ctx.i18n.has(key)) {

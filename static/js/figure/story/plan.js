@@ -131,7 +131,8 @@ export function planOf({store, lenses, showing, story}, origin, future, compares
   const whole = isComplete ? untilSettled(toResult, settled, speed) : toResult;
   const isTouchable = story && !story.waits && !showing.pair && !sides[0].lens.direct;
   const answers = isTouchable ? answersIn(stretch, sides[0].lens).slice(0, 1) : [];
-  const beats = whole.map(beat => withRestOnAnswer(beat, answers, !store.people?.inClass)); // there, a press is a sentence
+  const rested = whole.map(beat => withRestOnAnswer(beat, answers, !store.people?.inClass)); // there, a press is a sentence
+  const beats = story?.reword?.(rested, origin) ?? rested;
   const comparison = compares && comparisonOf(sides, stretch);
   return {
     beats: comparison ? [...beats, ...closingBeat(beats, names[0], comparison)] : beats,

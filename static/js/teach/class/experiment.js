@@ -2,6 +2,7 @@
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {bodyOf} from '../../core/events.js';
+import {reworded} from '../../figure/story/rewording.js';
 import {silencedBy} from '../../lenses/shared/unheard.js';
 import {titleOf} from './experiment-title.js';
 
@@ -19,6 +20,23 @@ export function commandsOf(store, {actions: [action]}) {
 /** @param {string[]} commands */
 export const silencesAnybody = commands => commands.some(text => silencedBy(text));
 
+/** @param {import('./wire.js').Experiment} experiment @param {number} seq @param {string[]} commands sorted */
+const isPose = (experiment, seq, commands) =>
+  seq === experiment.seq && String(commands) === String(experiment.commands.toSorted());
+
+/** The teacher's words go into the story of the plan's experiment, but not into one with other marks. @param {Desk} desk */
+export function useOwnSentences({ctx: {store, story}, model}) {
+  if (!story) return;
+  story.reword = (beats, origin) => {
+    const {experiment} = model.screen;
+    const isPlanned = experiment && isPose(experiment, origin.since, commandsOf(store, origin));
+    return isPlanned ? reworded(beats, experiment.service, model.lead.lecture?.sentences) : beats;
+  };
+}
+
+/** Whether the stage shows the plan's experiment, and the teacher has chosen to run it without a vote. @param {Desk} desk */
+export const runsWithoutVote = desk => desk.model.lead.lecture?.predicts === false && isAsPlanned(desk);
+
 /** Whether the stage shows the plan's experiment, and not one that the teacher has made of it. @param {Desk} desk */
 export function isAsPlanned({ctx: {playhead, store}, model: {everybody, screen}}) {
   const {experiment} = screen;
@@ -26,11 +44,8 @@ export function isAsPlanned({ctx: {playhead, store}, model: {everybody, screen}}
   if (screen.kind === 'lead-up') return !everybody.detour;
   const {arrangement, roomPlayer} = playhead;
   const origin = roomPlayer?.origin;
-  /** @param {number} seq @param {string[]} commands */
-  const isPose = (seq, commands) =>
-    seq === experiment.seq && String(commands) === String(experiment.commands.toSorted());
-  if (arrangement?.length) return isPose(store.head, arrangement.flatMap(mark => mark.commands).sort());
-  return Boolean(origin && isPose(origin.since, commandsOf(store, origin)));
+  if (arrangement?.length) return isPose(experiment, store.head, arrangement.flatMap(mark => mark.commands).sort());
+  return Boolean(origin && isPose(experiment, origin.since, commandsOf(store, origin)));
 }
 
 /** The class and the room have a socket each, so the pose's screen can come before its marks. @param {Desk} desk */

@@ -3,6 +3,7 @@
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {fetchJson} from '../../core/api.js';
 import {focusOn} from '../focus.js';
+import {AddToPlan} from './add-to-plan.js';
 import {downloads, endButton, homework, rankedQuestions, waysOut} from './afterwards.js';
 import {solutionCard, taskOf, wordElements} from './words.js';
 import {DeskClicker} from './clicker.js';
@@ -53,6 +54,7 @@ export class LeadView {
       way => this.inStory(way),
       () => desk.ctx.actions.notice(desk.ctx.i18n.t('class.clicker.dropped')),
     );
+    this.addToPlan = new AddToPlan(this);
     this.remote = new DeskClicker(desk);
     /** One for each room. @type {Predicting|null} */ this.predicting = null;
     /** Once a lecture has ended. @type {Rest|null} */ this.rest = null;
@@ -208,7 +210,7 @@ export class LeadView {
     const isImprovised = e.detour && desk.model.screen.kind !== 'experiment';
     const isVoting = e.question && e.question.phase !== 'revealed';
     return html`${this.clicker()}${e.waits ? waysOut(this) : nothing}${last}${link.qr ? link.template() : nothing}
-      ${desk.ctx.playhead.arrangement ? nothing : pausedNote(this)}${e.waits ? nothing : preview(this)}${this.noPrediction()}${otherEnding(this)}
+      ${desk.ctx.playhead.arrangement ? nothing : pausedNote(this)}${e.waits ? nothing : preview(this)}${this.noPrediction()}${otherEnding(this)}${this.addToPlan.template()}
       ${isVoting ? nothing : workingNote(this)}${e.waits ? joining(this) : nothing}${isImprovised ? this.detour() : nothing}
       ${hands(this)}${strays(this)}${solutionCard(desk)}${this.question()}${nodesVotes(desk)}${isImprovised ? nothing : this.lesson()}
       <div class="k-foot">${planCard(this)}${this.ask()}${e.waits ? nothing : this.waysOutInFoot()}

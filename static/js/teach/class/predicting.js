@@ -6,7 +6,7 @@ import {shortServiceName} from '../../core/words.js';
 import {predictionFor, standaloneText, wordsOf} from '../../figure/story/prediction.js';
 import {experiment, onService, playerOf} from '../../room/actions/common.js';
 import {Endings, isOtherEnding, outcomeOf} from './endings.js';
-import {commandsOf, isAsPlanned, reachPose} from './experiment.js';
+import {commandsOf, isAsPlanned, reachPose, runsWithoutVote, useOwnSentences} from './experiment.js';
 import {inBothLanguages} from './languages.js';
 import {haveQuestion} from './marks-question.js';
 import {Watched} from './watched.js';
@@ -48,6 +48,7 @@ export class Predicting {
     this.isAsking = false;
     /** The id of the last question whose run has been reported as over. */
     this.answered = '';
+    useOwnSentences(desk);
     this.endings = new Endings(desk, this);
     this.watched = new Watched(desk, this);
     const draw = () => {
@@ -116,7 +117,7 @@ export class Predicting {
   /** Whether the next press can ask about those marks; undefined while that is being found out. */
   get marksHaveQuestion() {
     const {desk, marks} = this;
-    if (!marks.length || this.isAsking || this.endings.isRepeating) return false;
+    if (!marks.length || this.isAsking || this.endings.isRepeating || runsWithoutVote(desk)) return false;
     return Boolean(isAsPlanned(desk) && desk.model.lead.lecture?.question) || haveQuestion(desk, marks);
   }
 
@@ -149,7 +150,7 @@ export class Predicting {
   get prediction() {
     const {ctx} = this.desk;
     const {origin} = this;
-    if (!origin || ctx.playhead.roomPlayer?.count === 1) return null;
+    if (!origin || ctx.playhead.roomPlayer?.count === 1 || runsWithoutVote(this.desk)) return null;
     const story = `${ctx.store.branch} ${origin.after}`;
     if (story !== this.cached.story) {
       const cached = (this.cached = {story, prediction: predictionFor(ctx, origin)});
@@ -196,7 +197,9 @@ export class Predicting {
   /** Whether the story waits at its first sentence, where a question would be offered, and there is none. */
   get hasNone() {
     const {origin} = this;
-    return Boolean(origin && !this.prediction && !this.planned && !this.showsKnownAnswer(origin));
+    return Boolean(
+      origin && !this.prediction && !this.planned && !this.showsKnownAnswer(origin) && !runsWithoutVote(this.desk),
+    );
   }
 
   /** What the forward button says. @param {string} press its label */

@@ -41,7 +41,8 @@
 /** What only the lead knows of the position: see `view_for_desk` in app/teach/classes/position_views.py.
  * @typedef {{turn: number, part: number, lesson: string, label: string, next: Card|null, reveals: boolean, lacksAnswers: boolean, isAside: boolean, hasWithdrawn: boolean, hasNextPart: boolean,
  *   step: {at: number, of: number}|null, title: Text, authorNotes: Text, note: string, explanation: Text, working: (number|null)[],
- *   minutesBefore: number, laterPicture: string, question: Fields|null}} Lecture */
+ *   minutesBefore: number, laterPicture: string, question: Fields|null, predicts: boolean,
+ *   sentences: import('../../figure/story/rewording.js').OwnSentences}} Lecture */
 /** A plan's experiment, which waits after the event `seq` for its `commands`. A lead-up tells an `action`, one of those
  * `before`. In the `untitled` languages, its title is nobody's own words. `isOther` marks the pose of its other ending.
  * @typedef {{title: Record<string, string>, service: string, seq: number, commands: string[], show: string[], picture: string, action?: LoggedAction,

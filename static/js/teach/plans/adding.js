@@ -1,4 +1,4 @@
-/** *Add to a plan*: `/plans#e=…` asks to which plan, and that plan's page adds the experiment as if its link were pasted. */
+/** *Add to my plan*: `/plans#e=…` asks to which plan, and that plan's page adds the experiment as if its link were pasted. */
 
 import {html, render} from '../../../vendor/lit-html/lit-html.js';
 import {fetchJson} from '../../core/api.js';

@@ -40,6 +40,7 @@ export async function takeLink(part, text) {
   const experiment = await unpackExperiment(moment).catch(() => null);
   if (moment === part.moment) return;
   part.moment = moment;
+  delete part.sentences; // they were about another run
   if (!experiment) return;
   const {title} = experiment;
   part.title = title ? {[/\p{sc=Han}/u.test(title) ? 'zh' : 'en']: title} : {};
@@ -56,32 +57,71 @@ export function experimentFields(form, part) {
   const link = PACKED.test(part.moment ?? '') ? experimentUrl(location.origin + BASE, part.moment, '') : '';
   return html`<label class="fs-field">${t('plan.experiment.link')}<input type="text" placeholder=${t('plan.experiment.how')} .value=${live(link || part.moment || '')} @input=${set}></label>
     ${link ? html`<a class="quiet" href=${link} target="_blank" rel="noopener">${t('plan.moment.look')}</a>` : nothing}
-    ${form.words(part, 'title', 'plan.experiment.title')}${ownQuestion(form, part)}${form.languages.template(part)}`;
+    ${form.words(part, 'title', 'plan.experiment.title')}${predicts(form, part)}
+    ${part.predicts === false ? nothing : ownQuestion(form, part)}${story(form, part)}${form.languages.template(part)}`;
 }
 
-/** By link: what words its question, null if it has none, or undefined while that is unknown.
- * @type {Map<string, (() => import('./ready-question.js').ReadyQuestion)|null|undefined>} */
-const questions = new Map();
+/** By link: what words its question and story, or undefined while that is unknown.
+ * @type {Map<string, (() => import('./rehearsal.js').Rehearsal)|undefined>} */
+const rehearsals = new Map();
 
 /** @param {PartForm} form @param {string} moment */
-async function findQuestion(form, moment) {
-  questions.set(moment, undefined);
+async function loadRehearsal(form, moment) {
+  rehearsals.set(moment, undefined);
   try {
-    const {loadReadyQuestion} = await import('./ready-question.js');
-    questions.set(moment, await loadReadyQuestion(moment, form.i18n));
+    const {rehearse} = await import('./rehearsal.js');
+    rehearsals.set(moment, await rehearse(moment, form.i18n));
     form.editor.draw();
   } catch (/** @type {any} */ error) {
-    if (!error?.code || error.code === 'too-busy') setTimeout(() => questions.delete(moment), RETRY_MS); // saving says what is wrong with a link
+    if (!error?.code || error.code === 'too-busy') setTimeout(() => rehearsals.delete(moment), RETRY_MS); // saving says what is wrong with a link
   }
 }
 
-/** What the class will be asked, with the right choice marked. @param {PartForm} form @param {string} [moment] */
-function readyQuestion(form, moment = '') {
+/** @param {PartForm} form @param {string} [moment] */
+function rehearsalOf(form, moment = '') {
+  if (PACKED.test(moment) && !rehearsals.has(moment)) loadRehearsal(form, moment);
+  return rehearsals.get(moment)?.();
+}
+
+/** @param {PartForm} form @param {any} part */
+function predicts(form, part) {
+  const set = (/** @type {{target: HTMLInputElement}} */ {target}) => {
+    if (target.checked) delete part.predicts;
+    else part.predicts = false;
+    form.changed();
+  };
+  return html`<label class="fs-tick"><input type="checkbox" .checked=${live(part.predicts !== false)} @change=${set}> ${form.i18n.t('plan.experiment.predicts')}</label>`;
+}
+
+/** A field for each sentence of the story, in the page's language. One that is emptied gets our words again.
+ * @param {PartForm} form @param {any} part */
+function story(form, part) {
   const {t} = form.i18n;
-  if (PACKED.test(moment) && !questions.has(moment)) findQuestion(form, moment);
-  const word = questions.get(moment);
-  if (!word) return word === null ? html`<p class="fs-help">${t('plan.experiment.text')}</p>` : nothing;
-  const {text, choices, truth, reason} = word();
+  const lang = form.i18n.lang();
+  const field = (/** @type {{name: string, text: string}} */ {name, text}, /** @type {number} */ i) => {
+    const reword = form.editor.edits(typed => setSentence(part, name, lang, typed === text ? undefined : typed));
+    return html`<li class="fs-field"><textarea rows="2" maxlength="300" lang=${lang} aria-label=${t('plan.experiment.sentence', {number: i + 1})}
+      placeholder=${text} .value=${live(part.sentences?.[name]?.[lang] ?? text)} @input=${reword}></textarea></li>`;
+  };
+  const sentences = rehearsalOf(form, part.moment)?.sentences ?? [];
+  if (!sentences.length) return nothing;
+  return html`<p class="fs-help">${t('plan.experiment.story')}</p><ol class="pl-story" role="list">${sentences.map(field)}</ol>`;
+}
+
+/** @param {any} part @param {string} name @param {string} lang @param {string} [words] none for the generated ones */
+function setSentence(part, name, lang, words) {
+  const own = ((part.sentences ??= {})[name] ??= {});
+  if (words === undefined) delete own[lang];
+  else own[lang] = words;
+  if (!Object.keys(own).length) delete part.sentences[name];
+}
+
+/** What the class will be asked, with the right choice marked. @param {PartForm} form @param {string} [moment] */
+function readyQuestion(form, moment) {
+  const {t} = form.i18n;
+  const rehearsal = rehearsalOf(form, moment);
+  if (!rehearsal?.question) return rehearsal ? html`<p class="fs-help">${t('plan.experiment.text')}</p>` : nothing;
+  const {text, choices, truth, reason} = rehearsal.question;
   const item = (/** @type {string} */ choice, /** @type {number} */ i) =>
     i === truth
       ? html`<li class="right">${choice} <span role="img" aria-label=${t('class.question.right')}>✓</span></li>`
