@@ -15,7 +15,7 @@ from app.server.socket import Socket, Visit
 from app.sim.errors import Refused
 from app.texts import Lang
 from app.visitors import address, from_this_machine
-from app.zookeeper.typed import as_meant
+from app.zookeeper.typed import prepare_request
 
 Join = Callable[[str, wire.Hello], Awaitable[tuple[Room, Viewer]]]
 
@@ -51,10 +51,7 @@ class RoomVisit(Visit):
             return wire.message("ok", id=request.id)
         if isinstance(request, wire.Hello):
             raise Refused("hello-again")
-        if isinstance(request, wire.Command):
-            request.text = as_meant(request.text)
-            request.also = request.also and tuple(map(as_meant, request.also))
-            request.before = tuple(map(as_meant, request.before))
+        prepare_request(self._room, self.viewer, request)
         done = self._room.ask(self.viewer, request)
         kept = {} if await self._room.barrier.wait_until_durable() else {"kept": False}
         return wire.message("ok", id=request.id, **done, **kept)

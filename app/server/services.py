@@ -33,6 +33,7 @@ from app.storage.writer import Writer
 from app.work.process import WorkerProcess
 from app.work.queue import PROCESSES, WorkQueue, compute_in, thread_queue
 from app.zookeeper.client_ports import ClientPorts
+from app.zookeeper.vault import stored_vault
 
 log = logging.getLogger("quorumscope")
 SETTLED = 3.0
@@ -90,9 +91,12 @@ class Services(State):
                 yield
 
     async def _bring_back(self, exit_stack: AsyncExitStack, jobs: Sequence[Job]) -> None:
+        self.client_ports.vault = await stored_vault(self.database)
         if isinstance(self.hub, SharedHub):
             await self._stand_among_others(self.hub, exit_stack)
         await self.hub.keep_in(self.database)
+        if LIVE in self.hub.rooms:
+            self.client_ports.seal_past(self.hub.get(LIVE))
         live = LIVE in self.hub.rooms and self.settings.zookeeper
         gateway = await gateway_of(self.hub.get(LIVE), self.client_ports) if live else None
         self.hub.start()
@@ -143,7 +147,7 @@ async def _read_scenarios() -> None:
 def _hub(settings: Settings, database: Writer, client_ports: ClientPorts) -> Hub:
     """Return the rooms: of this server alone, or shared by several through leases in the database."""
     hub = SharedHub(settings, database) if isinstance(database, Postgresql) else Hub(settings)
-    hub.on_woken = client_ports.remove_orphans
+    hub.on_woken = client_ports.on_woken
     if settings.live and not isinstance(hub, SharedHub):
         hub.open(make_live(hub))
     return hub

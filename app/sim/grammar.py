@@ -37,9 +37,9 @@ from protocols.registry import arguments_of_operation, arguments_of_order, opera
 
 LONGEST, LONGEST_TOLD = 400, 12_000
 """No command is longer than this, in characters; what somebody is told may be data."""
-LONGEST_REQUEST = 1_500_000
+LONGEST_REQUEST = 3_000_000
 """A request with as much data as ZooKeeper takes (1 MB): a real client's in base64, `tell k1 frame …`, or
-another's as JSON, `tell c1 ask …`."""
+another's as JSON, `tell c1 ask …`. Sealing protected data makes it longer."""
 
 USAGE = {
     "crash": "crash n1 | crash n1 before save | crash n1 after save | crash n1 before save on 2pc",

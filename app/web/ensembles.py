@@ -1,11 +1,12 @@
 """The ZooKeeper ensemble of a branch at a moment, for the routes that look into it.
 
-This is the world's own view: no session asks here, no permission is looked at, and nothing changes. A moment
-of the past is run again from its keyframe; the last few are kept, since a page asks several things of one.
+This is the world's own view: no session asks here, and nothing changes. A moment of the past is run again
+from its keyframe; the last few are kept, since a page asks several things of one.
 """
 
 from __future__ import annotations
 
+import weakref
 from collections import OrderedDict
 from typing import Annotated
 
@@ -54,7 +55,7 @@ def the_ensemble(room: ARoom, branch: ABranch, seq: Seq = None) -> Ensemble:
     find(SERVICE, room.config.services, "service-not-here")
     line = branch.timeline
     seq = line.head if seq is None else min(seq, line.head)
-    key = (room.id, room.record.life, branch.id, seq, line.time if seq == line.head else 0)
+    key = (room.id, room.record.life, branch.id, weakref.ref(line), seq, line.time if seq == line.head else 0)
     if key not in _ensembles:
         _ensembles[key] = _look(branch, seq)
         if len(_ensembles) > ENSEMBLES_KEPT:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from bisect import bisect_left
 from collections.abc import Iterator
+from contextlib import suppress
 from functools import lru_cache
 from itertools import islice
 from typing import Annotated, Any
@@ -18,7 +19,10 @@ from app.web.dependencies import ABranch, json_bytes
 from app.web.ensembles import LONGEST_PATH, AnEnsemble, APath, AServer, Ensemble, Server, the_server
 from app.web.room_models import EnsembleOutline, ExportedZnodes, FoundZnodes, ZnodePage, ZooKeeperSessions
 from app.web.session_owners import owners_of
+from app.web.znode_readers import AReader, Reader
+from protocols.zookeeper.acl import is_protected
 from protocols.zookeeper.paths import ROOT, join, name_of
+from protocols.zookeeper.sealed import data_length
 from protocols.zookeeper.shell import complete
 from protocols.zookeeper.state import Database
 from protocols.zookeeper.tree import Tree
@@ -39,6 +43,7 @@ async def znode(
     ensemble: AnEnsemble,
     server: AServer,
     path: APath,
+    reader: AReader,
     first: Annotated[int, Query(ge=0)] = 0,
     near: Annotated[str, Query(max_length=LONGEST_PATH)] = "",
     limit: Annotated[int, Query(ge=0, le=MOST_CHILDREN)] = 100,
@@ -60,7 +65,7 @@ async def znode(
     return json_bytes(
         encode(
             _describe_server(ensemble, server)
-            | {"path": path, "node": None if node is None else _describe_fully(ensemble, path, node)}
+            | {"path": path, "node": None if node is None else _describe_fully(ensemble, path, node, reader)}
             | ({} if other is None else {"side": _side(server.tree, other.tree, path)})
             | {"children": children, "first": first, "count": len(names)}
         )
@@ -113,8 +118,13 @@ def _znode_summary(ensemble: Ensemble, path: str, node: Znode) -> dict[str, Any]
         "kinds": list(_kinds(path, node)),
         "numChildren": len(node.children),
         "ephemeralOwner": node.owner,
-        "dataLength": len(node.data or b""),
+        "dataLength": data_length(node.data),
+        **_protection(node),
     } | ({"ttl": node.ttl, "ttlLeft": _ttl_left(ensemble, node)} if node.ttl else {})
+
+
+def _protection(node: Znode) -> dict[str, bool]:
+    return {"protected": True} if is_protected(node.acl) else {}
 
 
 def _kinds(path: str, node: Znode) -> Iterator[str]:
@@ -130,13 +140,8 @@ def _ttl_left(ensemble: Ensemble, node: Znode) -> int | None:
     return None if node.children else max(0, node.ttl - (ensemble.now_ms - node.mtime))
 
 
-def _describe_fully(ensemble: Ensemble, path: str, node: Znode) -> dict[str, Any]:
-    return _znode_summary(ensemble, path, node) | {"stat": node.stat, "data": _data(node), "acl": node.acl}
-
-
-def _data(node: Znode) -> bytes | None:
-    """Return the whole data of a znode. A trace has only the beginning of long data."""
-    return None if node.data is None else bytes(node.data)
+def _describe_fully(ensemble: Ensemble, path: str, node: Znode, reader: Reader) -> dict[str, Any]:
+    return _znode_summary(ensemble, path, node) | {"stat": node.stat} | reader.contents(node)
 
 
 # --- searching, carrying away -------------------------------------------------------------------------------
@@ -172,15 +177,15 @@ async def search(
 
 
 @router.get("/export", response_model=ExportedZnodes)
-async def export(ensemble: AnEnsemble, server: AServer, path: APath = ROOT) -> Response:
+async def export(ensemble: AnEnsemble, server: AServer, reader: AReader, path: APath = ROOT) -> Response:
     """Return a znode and all below it, at most 10,000, as the import takes them. Each has `text` or
-    `data`. Parents come first."""
+    `data`. Parents come first. A protected znode is `withheld` without `Authorization: Bearer TOKEN`."""
     if path not in server.tree:
         raise Refused("no-such-znode", path=path[:100], node=server.name)
     size = server.tree.count_below(path) + 1
     if size > MOST_EXPORTED:
         raise Refused("too-many-znodes", path=path[:100], count=size, most=MOST_EXPORTED)
-    rows = [_znode_export(p, node) for p, node in server.tree.walk(path)]
+    rows = [_znode_export(p, node, reader) for p, node in server.tree.walk(path)]
     about = {"server": server.name, "zxid": server.state.last_processed, "root": path}
     return Response(
         encode({"zookeeper": about, "znodes": rows}),
@@ -189,14 +194,15 @@ async def export(ensemble: AnEnsemble, server: AServer, path: APath = ROOT) -> R
     )
 
 
-def _znode_export(path: str, node: Znode) -> dict[str, Any]:
+def _znode_export(path: str, node: Znode, reader: Reader) -> dict[str, Any]:
     """Return what is needed to make the znode again. Data that is text stands as text."""
+    contents = reader.contents(node)
     row: dict[str, Any] = {"path": path}
-    try:
-        row |= {"text": node.data.decode()} if node.data is not None else {"data": None}
-    except UnicodeDecodeError:
-        row |= {"data": _data(node)}
-    row |= {"acl": node.acl, "kind": next(_kinds(path, node)), "version": node.version}
+    if contents["data"] is not None:
+        with suppress(UnicodeDecodeError):
+            row["text"] = contents["data"].decode()
+            del contents["data"]
+    row |= contents | {"kind": next(_kinds(path, node)), "version": node.version}
     return row | ({"ttl": node.ttl} if node.ttl else {})
 
 
@@ -204,7 +210,7 @@ def _znode_export(path: str, node: Znode) -> dict[str, Any]:
 
 
 @router.get("/sessions", response_model=ZooKeeperSessions)
-async def sessions(ensemble: AnEnsemble, server: AServer) -> Response:
+async def sessions(ensemble: AnEnsemble, server: AServer, reader: AReader) -> Response:
     """Return every session that a server knows of. Its `client` and `server` say where it is (`""`
     when nobody is connected), and `expires` when the leader gives it up."""
     at = {
@@ -222,7 +228,7 @@ async def sessions(ensemble: AnEnsemble, server: AServer) -> Response:
                 "timeout": timeout,
                 "client": client,
                 "server": other.name if other else "",
-                "identities": link.identities if link else (),
+                "identities": [reader.identity(it) for it in link.identities] if link else (),
                 "waiting": len(link.requests) if link else 0,
                 "expires": _expires(ensemble, session),
                 "ephemerals": server.tree.ephemerals_of(session)[:MOST_FOUND],
@@ -249,7 +255,8 @@ def _expires(ensemble: Ensemble, session: int) -> int | None:
 @router.get("/outline", response_model=EnsembleOutline)
 async def outline(ensemble: AnEnsemble, branch: ABranch) -> Response:
     """Return what a view has only digests of: each tree that a server holds, by its digest, and all servers'
-    watches. A tree has at most 20,000 znodes, the upper ones first, with the first 96 bytes of their data."""
+    watches. A tree has at most 20,000 znodes, the upper ones first, with the first 96 bytes of their data.
+    A protected znode has none."""
     past = branch.timeline.passage(1, ensemble.seq)
     return json_bytes(await asyncio.to_thread(lambda: encode(outline_of(ensemble, past))))
 
@@ -300,7 +307,8 @@ def _outline_znode(path: str, node: Znode) -> dict[str, Any]:
     }
     return {
         "path": path,
-        "data": (node.data or b"")[:OUTLINED_BYTES],
+        "data": b"" if is_protected(node.acl) else (node.data or b"")[:OUTLINED_BYTES],
+        **_protection(node),
         "children": len(node.children),
     } | numbers
 

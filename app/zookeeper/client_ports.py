@@ -16,6 +16,7 @@ from app.sim.config import ClusterConfig
 from app.sim.errors import Refused, find
 from app.zookeeper import SERVICE
 from app.zookeeper.sockets import LAST_PORT, listening_socket, reason
+from app.zookeeper.vault import Vault
 from protocols.registry import client_of
 
 if TYPE_CHECKING:  # most rooms have no ensemble, and need nothing of it
@@ -31,6 +32,8 @@ class ClientPorts:
         self.settings = settings
         self.listeners: dict[str, Listener] = {}
         """By their rooms."""
+        self.vault = Vault()
+        """Each room's vault is derived from it. A server replaces it by its database's when it starts."""
 
     def listener(self, room: Room) -> Listener | None:
         """Return the listener of a room, or None if clients cannot connect to it."""
@@ -91,7 +94,17 @@ class ClientPorts:
         if listener is not None:
             listener.close()
 
-    def remove_orphans(self, room: Room) -> None:
+    def on_woken(self, room: Room) -> None:
+        self.seal_past(room)
+        self._remove_orphans(room)
+
+    def seal_past(self, room: Room) -> None:
+        """Find and seal the secrets of a room that has come from the database, if real clients used it."""
+        lines = [it.timeline for it in room.tree.with_spare()] if SERVICE in room.config.services else []
+        if any(line.origin or any(" frame " in text for _, _, text in line.journal) for line in lines):
+            self.gateway(room).guard.reseal()
+
+    def _remove_orphans(self, room: Room) -> None:
         """Remove the client machines of a room that was asleep: their clients are no longer connected."""
         if SERVICE in room.config.services:
             from app.zookeeper.room_gateway import is_ours
@@ -106,7 +119,7 @@ class ClientPorts:
         from app.zookeeper.room_gateway import RoomGateway
 
         known = (clients for clients in room.clock.external if isinstance(clients, RoomGateway))
-        return next(known, None) or RoomGateway(room)
+        return next(known, None) or RoomGateway(room, self.vault.for_room(room.id))
 
     def _listener(self, gateway: RoomGateway) -> Listener:
         from app.zookeeper.listener import Listener

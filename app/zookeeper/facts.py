@@ -8,6 +8,7 @@ from app.sim.cluster import Cluster
 from app.zookeeper.gateway import Facts
 from protocols.zab.synchronisation import SYNCED
 from protocols.zookeeper.database import EPOCH_MS
+from protocols.zookeeper.sealed import data_length
 from protocols.zookeeper.state import Database, ZooKeeperState
 from protocols.zookeeper.transactions import size_of
 from protocols.zookeeper.tree import Tree
@@ -76,4 +77,4 @@ def settings(actor: Any, least_timeout: int) -> dict[str, object]:
 
 def size(tree: Tree) -> int:
     """Return the number of bytes of all paths and data."""
-    return sum(len(path) + len(node.data or b"") for path, node in tree.walk())
+    return sum(len(path) + data_length(node.data) for path, node in tree.walk())

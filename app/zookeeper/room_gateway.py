@@ -2,7 +2,8 @@
 
 Each connection is a client machine k1, k2, … that joins the room's branch. Whatever its client does is a
 command there (`join`, `tell … open`, `tell … frame`, `tell … hang-up`, `leave`), so that it stands in the
-journal and can be watched, rewound and replayed; whatever arrives at the machine is handed on.
+journal and can be watched, rewound and replayed; whatever arrives at the machine is handed on. Secrets are
+sealed on the way in, and unsealed on the way out (`guard.py`).
 
 Wall time and virtual time meet here. What a client could notice of slow motion is kept from it: a session
 does not expire while its client is connected, and at speed `max` no sooner after that than in reality.
@@ -31,8 +32,10 @@ from app.zookeeper.arrivals import Arrivals, LeftSession
 from app.zookeeper.credentials import Credentials
 from app.zookeeper.facts import facts_of
 from app.zookeeper.gateway import Caller, Facts, Said, State, TurnedAway
+from app.zookeeper.guard import Guard
 from app.zookeeper.names import Names
 from app.zookeeper.room_connection import ClientConnection
+from app.zookeeper.vault import Vault
 from protocols.registry import client_of
 from protocols.zookeeper.client import AUTH_XID, END_XID
 from protocols.zookeeper.jute import ConnectRequest, read_header
@@ -66,10 +69,11 @@ KEPT = """INSERT INTO zookeeper_sessions (session, given, "inner", branch, life)
 class RoomGateway:
     """A `Gateway`, and the `ExternalClients` of the room."""
 
-    def __init__(self, room: Room) -> None:
+    def __init__(self, room: Room, vault: Vault | None = None) -> None:
         self.room = room
         self.servers = room.config.hosts_of("zookeeper")
         self.credentials = Credentials()
+        self.guard = Guard(room, vault or Vault(), self._work)
         self._service = client_of(SERVICE, room.config.services)
         self._connections: dict[str, ClientConnection] = {}
         self._greeting: set[ClientConnection] = set()
@@ -163,6 +167,7 @@ class RoomGateway:
     def ask(self, connection: ClientConnection, frame: bytes) -> None:
         if read_header(frame)[0] == AUTH_XID:  # kazoo gives it no more time than the handshake
             self._greeting.add(connection)
+        frame = self.guard.seal(frame, is_alone=not self._waiting)
         if connection not in self._waiting:
             connection.progress = self._cluster.now
             self._waiting.add(connection)
@@ -207,6 +212,8 @@ class RoomGateway:
 
     def _let_in(self, connection: ClientConnection) -> None:
         """Pass the connection's requests into the room, in order, as many as may be there at once."""
+        if self.guard.holds_requests:
+            return
         window = max(WINDOW, SHARED // max(1, len(self._sending)))
         while connection.outbox and connection.requests_under_way < window and not self._is_crowded():
             connection.requests_under_way += 1
@@ -271,6 +278,8 @@ class RoomGateway:
             self._work()
 
     def _event(self, e: Event) -> None:
+        if e.why and e.service == SERVICE:
+            self.guard.note(e)
         if e.kind == "send":
             self._on_sent(e)
         elif message := ended_by(e):
@@ -316,6 +325,7 @@ class RoomGateway:
             connection.closing = True  # somebody in the room has ended its session: it is about to be cut off
             return
         elif isinstance(said, Reply):
+            said = self.guard.unseal(said)
             connection.requests_under_way -= 1
             if said.xid == AUTH_XID:
                 self._greeting.discard(connection)
@@ -435,6 +445,7 @@ class RoomGateway:
                 self._revoked.remove(session)
 
     def on_end(self) -> None:
+        self.guard.close()
         self._tell_over()
 
     def _adopt(self, machine: Machine) -> None:

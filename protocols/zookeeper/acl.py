@@ -11,6 +11,7 @@ from hashlib import sha1
 
 from protocols.zookeeper.errors import Code, ZooKeeperError
 from protocols.zookeeper.operations import ADMIN, READ, Acl, AddAuth
+from protocols.zookeeper.sealed import SEALED_SCHEME
 
 Identity = tuple[str, str]
 Identities = tuple[Identity, ...]
@@ -30,9 +31,10 @@ def authenticate(operation: AddAuth, super_digest: str = "") -> Identities | Non
     (AuthFailed). With `ip` a connection gets nothing that it does not have already."""
     if operation.scheme == "ip":
         return ()
-    if operation.scheme != "digest" or operation.auth is None:
+    if operation.scheme not in ("digest", SEALED_SCHEME) or operation.auth is None:
         return None
-    identity = digest_id(operation.auth)
+    is_id = operation.scheme == SEALED_SCHEME
+    identity = operation.auth.decode(errors="replace") if is_id else digest_id(operation.auth)
     mine: Identities = (("digest", identity),)
     return (SUPER, *mine) if identity == super_digest else mine
 
@@ -94,6 +96,11 @@ def allows(acl: tuple[Acl, ...], perms: int, identities: Identities) -> bool:
         if entry.perms & perms and (entry.scheme == "world" or any(matches(entry, i) for i in identities)):
             return True
     return any(scheme == "super" for scheme, _ in identities)
+
+
+def is_protected(acl: tuple[Acl, ...]) -> bool:
+    """Return whether an ACL keeps anybody from reading."""
+    return not allows(acl, READ, ())
 
 
 def check(acl: tuple[Acl, ...], perms: int, identities: Identities, path: str) -> None:

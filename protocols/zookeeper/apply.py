@@ -10,6 +10,7 @@ from protocols.zookeeper import quota
 from protocols.zookeeper.errors import Code
 from protocols.zookeeper.operations import Acl, Created, Done, Failed, Result, Results, StatOf
 from protocols.zookeeper.paths import parent_of
+from protocols.zookeeper.sealed import data_length
 from protocols.zookeeper.transactions import (
     Body,
     CloseSessionTxn,
@@ -91,7 +92,7 @@ def create_znode(tree: Tree, txn: Transaction, body: CreateTxn) -> Applied:
         ttl=body.ttl,
     )
     tree = tree.create(body.path, node, body.creates)
-    tree = quota.count_created(tree, body.path, len(body.data or b""))
+    tree = quota.count_created(tree, body.path, data_length(body.data))
     parent = parent_of(body.path)
     changes = ((Event.CREATED, body.path, body.acl), (Event.CHILDREN, parent, tree[parent].acl))
     return Applied(tree, Created(body.path, node.stat if body.with_stat else None), changes=changes)
@@ -99,13 +100,13 @@ def create_znode(tree: Tree, txn: Transaction, body: CreateTxn) -> Applied:
 
 def delete_znode(tree: Tree, path: str, zxid: int) -> tuple[Tree, Result, Code, Changes]:
     node, parent = tree[path], parent_of(path)
-    tree = quota.count_deleted(tree.delete(path, zxid), path, len(node.data or b""))
+    tree = quota.count_deleted(tree.delete(path, zxid), path, data_length(node.data))
     changes = ((Event.DELETED, path, node.acl), (Event.CHILDREN, parent, tree[parent].acl))
     return tree, Done(), Code.OK, changes
 
 
 def data_set(tree: Tree, txn: Transaction, body: SetDataTxn) -> Applied:
-    more = len(body.data or b"") - len(tree[body.path].data or b"")
+    more = data_length(body.data) - data_length(tree[body.path].data)
     tree = tree.change(body.path, data=body.data, version=body.version, mzxid=txn.zxid, mtime=txn.time)
     tree = quota.with_usage(tree, body.path, more, 0)
     node = tree[body.path]

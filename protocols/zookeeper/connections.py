@@ -27,6 +27,7 @@ from protocols.zookeeper.messages import (
     WatchedEvent,
 )
 from protocols.zookeeper.operations import READ, Acl, CreateSession, Multi, Operation
+from protocols.zookeeper.sealed import data_length
 from protocols.zookeeper.sessions import password_of
 from protocols.zookeeper.state import ClientLink, ZooKeeperOptions, ZooKeeperState
 
@@ -197,4 +198,4 @@ def drop_client(s: ZooKeeperState, name: str) -> None:
 def data_in(op: Operation) -> int:
     """Return how many bytes of data a request brings: they are what can make a frame too long."""
     parts = op.operations if isinstance(op, Multi) else (op,)
-    return sum(len(getattr(part, "data", None) or b"") for part in parts)
+    return sum(data_length(getattr(part, "data", None)) for part in parts)

@@ -44,6 +44,7 @@ from protocols.zookeeper.operations import (
     SetData,
 )
 from protocols.zookeeper.paths import SPECIAL, parent_of, problem
+from protocols.zookeeper.sealed import data_length
 from protocols.zookeeper.transactions import (
     Body,
     CheckTxn,
@@ -166,7 +167,7 @@ def create(tree: Tree, o: Create, request: Request) -> Body:
     if parent.owner:
         raise ZooKeeperError(Code.NO_CHILDREN_FOR_EPHEMERALS, path)
     if request.options.enforce_quota:
-        quota.enforce(tree, path, len(o.data or b""), 1)
+        quota.enforce(tree, path, data_length(o.data), 1)
     return CreateTxn(
         path,
         o.data,
@@ -223,7 +224,7 @@ def set_data(tree: Tree, o: SetData, request: Request) -> Body:
     node = find_existing(tree, o.path, o.path)
     request.check(node.acl, WRITE, o.path)
     if request.options.enforce_quota:
-        quota.enforce(tree, o.path, len(o.data or b"") - len(node.data or b""), 0)
+        quota.enforce(tree, o.path, data_length(o.data) - data_length(node.data), 0)
     return SetDataTxn(o.path, o.data, next_version(node.version, o.version, o.path))
 
 

@@ -14,6 +14,7 @@ import msgspec
 from protocols.numerals import whole_number
 from protocols.zookeeper.errors import Code, ZooKeeperError
 from protocols.zookeeper.paths import QUOTA, ROOT, ancestors, name_of, parent_of
+from protocols.zookeeper.sealed import data_length
 from protocols.zookeeper.tree import Tree
 
 LIMITS, STATS = "zookeeper_limits", "zookeeper_stats"
@@ -134,7 +135,7 @@ def subject(path: str) -> str | None:
 
 def with_counted_stats(tree: Tree, of: str) -> Tree:
     """Return the tree with the stats of `of` counted, as they are when somebody begins to keep them."""
-    sizes = [len(node.data or b"") for _, node in tree.walk(of)] if of in tree else []
+    sizes = [data_length(node.data) for _, node in tree.walk(of)] if of in tree else []
     return tree.change(stats_path(of), data=Quota(len(sizes), sum(sizes)).encode())
 
 

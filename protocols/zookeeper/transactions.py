@@ -13,6 +13,7 @@ from msgspec.structs import astuple
 
 from protocols.zookeeper.errors import Code
 from protocols.zookeeper.operations import Acl, Operation
+from protocols.zookeeper.sealed import data_length
 
 LARGE = 256
 """A body with more bytes of paths and data is told in outline where a log is told."""
@@ -116,7 +117,7 @@ def size_of(body: Body) -> int:
             return sum(map(size_of, bodies))
         case CloseSessionTxn(paths):
             return sum(map(len, paths))
-    return len(getattr(body, "path", "")) + len(getattr(body, "data", None) or b"")
+    return len(getattr(body, "path", "")) + data_length(getattr(body, "data", None))
 
 
 def outline(txn: Transaction) -> dict[str, Any]:

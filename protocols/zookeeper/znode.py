@@ -7,6 +7,7 @@ from rpds import HashTrieSet
 
 from protocols.traced import digest64
 from protocols.zookeeper.operations import OPEN, Acl, Stat
+from protocols.zookeeper.sealed import data_length
 
 CHILDLESS: HashTrieSet[str] = HashTrieSet()
 
@@ -46,7 +47,7 @@ class Znode(msgspec.Struct, frozen=True, gc=False):
             2 * self.creates - number,
             self.aversion,
             self.owner,
-            len(self.data or b""),
+            data_length(self.data),
             number,
             self.pzxid,
         )

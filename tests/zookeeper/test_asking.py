@@ -62,7 +62,7 @@ def test_what_is_told_may_be_long_but_not_endless(run: Timeline) -> None:
     long = create("/a") | {"data": "aGVs" * 300_000}
     assert len(ask(run, long)["/a"].data or b"") == 900_000
     with pytest.raises(Refused) as refused:
-        ask(run, long | {"data": "aGVs" * 400_000})
+        ask(run, long | {"data": "aGVs" * 750_000})
     assert refused.value.code == "command-too-long"
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from protocols.zookeeper.errors import Code
 from protocols.zookeeper.operations import ADMIN, CREATE, DELETE, READ, WRITE, Acl, Stat
+from protocols.zookeeper.sealed import data_length, is_sealed
 
 TOLD = {
     Code.NO_NODE: "Node does not exist: {path}",
@@ -116,6 +117,8 @@ def perms_text(perms: int) -> str:
 
 def data_lines(data: bytes | None) -> tuple[str, ...]:
     """UTF-8; what is not, shows as U+FFFD."""
+    if is_sealed(data):
+        return (f"({data_length(data)} protected bytes, which drivers can read in the tree)",)
     return ("null",) if data is None else tuple(data.decode(errors="replace").split("\n"))
 
 
