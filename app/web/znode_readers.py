@@ -56,13 +56,14 @@ async def the_reader(
     client_ports: SomePorts,
     request: Request,
     authorization: Annotated[str, Header(max_length=300)] = "",
+    quorumscope_page: Annotated[str, Header(max_length=300)] = "",
 ) -> Reader:
-    """Return who asks. A driver shows the room's token, `Bearer TOKEN`, or their `hello`'s `Page SECRET`."""
+    """Return who asks. A driver shows the room's token, or the secret `page` of their socket's `hello`."""
     scheme, _, secret = authorization.partition(" ")
     has_token = scheme.lower() == "bearer"
     if has_token and not hub.may_drive(room, secret.strip(), address(request)):
         raise Refused("bad-token")
-    drives = has_token or (scheme.lower() == "page" and _is_drivers_page(room, secret))
+    drives = has_token or _is_drivers_page(room, quorumscope_page)
     return Reader(client_ports.vault.for_room(room.id), drives, branch.private)
 
 

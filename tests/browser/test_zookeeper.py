@@ -284,7 +284,8 @@ def test_a_rename_loses_no_value_that_was_set_in_the_meantime(znodes: Page, room
 
     page.route("**/export?**", set_after_it_was_read, times=1)
     page.locator(".z-form button.primary").click()
-    expect(page.locator(".z-status")).to_contain_text("BadVersion: /before was changed in the meantime.")
+    expect(page.locator(".z-form")).to_contain_text("BadVersion: /before was changed in the meantime.")
+    page.get_by_role("button", name="Cancel").click()
     assert exported(room, "/before")[0]["text"] == "new"
 
 
@@ -306,7 +307,8 @@ def test_an_import_that_is_refused_says_so_and_hostile_json_is_not_asked_for(zno
     expect(page.locator(".z-form .z-problem")).to_contain_text("Entry 2 of “znodes” is not an exported znode")
     page.get_by_role("button", name="Cancel").click()
     bring('{"path": "/x", "text": "<b>"}', '{"path": "/x"}')
-    expect(page.locator(".z-status")).to_contain_text("NodeExists: /hostile/x already exists.")
+    expect(page.locator(".z-form .z-problem")).to_contain_text("NodeExists: /hostile/x already exists.")
+    page.get_by_role("button", name="Cancel").click()
     bring('{"path": "/x", "text": "<b>"}', '{"path": "/x/y"}')
     expect(page.locator(".z-status")).to_contain_text("done")
     find(page, "/hostile/x")

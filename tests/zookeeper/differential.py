@@ -17,11 +17,14 @@ from contextlib import suppress
 from functools import partial
 from itertools import zip_longest
 from typing import Any
+from unittest.mock import patch
 
 import msgspec
 
+from app.zookeeper.room_secrets import Secrets
 from protocols.zookeeper import jute
 from protocols.zookeeper import operations as ops
+from protocols.zookeeper.acl import digest_id
 from protocols.zookeeper.errors import ZooKeeperError
 from tests.serving import PATIENCE
 from tests.zookeeper import curator
@@ -175,7 +178,9 @@ def main(wanted: list[str]) -> int:
     if not (installed and curator.installed):
         print(f"Apache ZooKeeper or Curator is not here; on Debian: apt install zookeeper {curator.PACKAGES}")
         return 1
-    with apache() as (theirs,), live() as room:
+    # Apache is started with this superuser, which the live room gives to no real client.
+    superuser = patch.object(Secrets, "of", lambda room, vault: Secrets(vault, digest_id(b"super:test")))
+    with apache() as (theirs,), superuser, live() as room:
         room.client()
         ours = room.served.zookeeper["n3"]
         asking = {question.__name__: partial(notes, question) for question in QUESTIONS}

@@ -110,7 +110,7 @@ def test_a_page_reads_it_only_while_it_drives(room: Live) -> None:
     for page, token, data in (("a-driver", {"token": LIVE_TOKEN}, DATA), ("a-viewer", {}, b"")):
         with room.served.enter(page=page, **token) as member:
             member.hear("welcome")
-            node = get(room, "znodes?path=/s", headers={"Authorization": f"Page {page}"}).json()["node"]
+            node = get(room, "znodes?path=/s", headers={"Quorumscope-Page": page}).json()["node"]
         assert b64decode(node["data"] or "") == data
 
 

@@ -123,6 +123,7 @@ const CLAIMS = {
   read: exchanged(asks(/^(get|exists|check)/)),
   listed: exchanged(asks(/^getChildren/), ({result}, p) => result?.names?.length === p.count),
   synced: exchanged(asks(/^sync/)),
+  authenticated: each('its server has taken a credential', (id, _, __, past) => past.applied('authenticated').some(it => it.client === id)),
   stale: exchanged(asks(/^(get|exists)/), ({zxid}, _, pic) => committed(pic).some(it => it.zxid > zxid)),
   refused: exchanged(asks(/./), ({error}) => error < 0),
   'refused.version': exchanged(asks(/./, (it, p) => it.version === p.number), ({error}) => error === -103),

@@ -48,6 +48,17 @@ function recipeOf(model, client, xid) {
   return name === 'zk' ? '' : name;
 }
 
+/** Whether a request comes from a line of the shell. @param {Model} model @param {string} client @param {number} xid */
+function isTyped(model, client, xid) {
+  const {typing, requests = []} = clientIn(model, client);
+  return requests.some((/** @type {Fields} */ it) => it.xid === xid && it.task && it.task === typing);
+}
+
+/** A refusal describes a client's last request, so it ends with the next line or request, even if that has no sentence.
+ * @param {Fact[]} recent @param {string} client */
+export const withoutRefusals = (recent, client) =>
+  recent.filter(({kind, who}) => !kind.startsWith('refused') || who[0] !== firstNameOf(client));
+
 /** @param {Model} model with the transaction committed @param {Fields} transaction @param {string} client @returns {Fact[]} */
 export function factsOfWrite(model, {session, cxid, body}, client) {
   const paths = pathsOf(body);
@@ -110,6 +121,8 @@ export function factsOfNotification(model, sent, name) {
 export function factsOfAnswer(model, {server, client, session, name}, operation, reply) {
   const {op, path} = operation;
   const {error, result, xid} = reply;
+  if (op === 'addAuth' && !error && isTyped(model, client, xid))
+    return fact(model, 'authenticated', name, {}, {isCause: true});
   if (!path?.startsWith('/')) return [];
   const recipe = recipeOf(model, client, xid);
   const isByHand = !recipe && !clientIn(model, client).outside;

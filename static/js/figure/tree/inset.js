@@ -9,6 +9,7 @@ import {nameOfSession} from './model.js';
 import {modelAt} from './models.js';
 import {rowsOf} from './rows.js';
 import {dataText, shortPath} from './spelling.js';
+import {shownData} from './znodes.js';
 import {notesIn} from './words.js';
 
 /** @import {Ctx, Mounted} from '../../types.js' */
@@ -28,7 +29,9 @@ function drawList(list, ctx, {view, playing}) {
       .sort((a, b) => a.priority - b.priority)
       .flatMap((row, i) => {
         const owner = row.owner ? nameOfSession(model, row.owner) : '';
-        const words = [row.data && dataText(row.data), owner, ...notesOf(row)].filter(Boolean).join(ctx.i18n.comma);
+        const words = [shownData(row) && dataText(row.data), owner, ...notesOf(row)]
+          .filter(Boolean)
+          .join(ctx.i18n.comma);
         return [
           i ? ' · ' : '',
           h('b', {class: owner && `hue-${hueOf(model, owner)}`}, [shortPath(row.path)]),

@@ -9,7 +9,7 @@ import {nameOfSession} from './model.js';
 import {rowsOf, shownWatches} from './rows.js';
 import {columnOf, placeClients, rankedClients} from './seats.js';
 import {dataText, elided, shortName} from './spelling.js';
-import {isServersOwn} from './znodes.js';
+import {isServersOwn, shownData} from './znodes.js';
 
 /** @import {Client} from './clients.js' */
 /** @import {Model} from './model.js' */
@@ -33,6 +33,7 @@ const MAX_ROWS = 13,
   MAX_EYES_IN_ROW = 7;
 /** The part of a znode that folds it. */
 export const FOLD_EM = 1.2;
+export const PADLOCK_EM = 1;
 
 /** The box, the columns, and the room for rows. A stacked picture has its servers on top, and a narrow one also its labels
  * under its clients. @param {Space} space */
@@ -174,8 +175,11 @@ function wrapped(phrases, em, room) {
 
 /** What stands in a znode. Recipes write their client's name, which its colour and its line say already.
  * @param {Row} row @param {string} client @param {number} em @param {number} room */
-export function wordsOf({path, above, data, folded, isOpen}, client, em, room) {
-  const padding = (1.1 + (isOpen === undefined ? 0 : FOLD_EM)) * em + (folded ? textWidth(` +${folded}`, em) : 0);
+export function wordsOf(row, client, em, room) {
+  const {path, above, folded, isOpen} = row;
+  const data = shownData(row);
+  const signsEm = (isOpen === undefined ? 0 : FOLD_EM) + (row.protected ? PADLOCK_EM : 0);
+  const padding = (1.1 + signsEm) * em + (folded ? textWidth(` +${folded}`, em) : 0);
   const whole = path === '/' ? '/' : `${above === parentOf(path) ? '' : '…/'}${shortName(nameOf(path))}`;
   let name = whole;
   for (let most = whole.length - 1; most > 1 && textWidth(name, em) > room - padding; most--)

@@ -8,7 +8,15 @@ import {natural} from '../../core/i18n.js';
 import {reduce} from '../../core/reduce.js';
 import {SERVICE, firstNameOf, hex, serversOf, stateOf} from '../zookeeper-values.js';
 import {servingIn} from './ensemble.js';
-import {clientIn, factsOfAnswer, factsOfEvent, factsOfNotification, factsOfWrite, isWriteByHand} from './facts.js';
+import {
+  clientIn,
+  factsOfAnswer,
+  factsOfEvent,
+  factsOfNotification,
+  factsOfWrite,
+  isWriteByHand,
+  withoutRefusals,
+} from './facts.js';
 import {withHue} from './hues.js';
 import {
   CHILDREN_CHANGED,
@@ -150,6 +158,8 @@ export function advance(before, event) {
   const model = {...before, view: reduce(before.view, event)};
   for (const [rule, {session}] of event.why)
     if (rule === 'session-begins') model.unheard = [...model.unheard, Number(session)];
+    else if (rule === 'types' || (rule === 'client-asks' && !clientIn(model, event.node).outside))
+      model.recent = withoutRefusals(model.recent, event.node);
     else if (rule === 'session-established') {
       model.unheard = model.unheard.filter(it => it !== Number(session));
       model.writes = model.writes.filter(it => it.session !== Number(session));

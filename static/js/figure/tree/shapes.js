@@ -5,8 +5,8 @@ import {fitText, textWidth} from '../../core/widths.js';
 import {SERVICE, firstNameOf, parentOf} from '../zookeeper-values.js';
 import {leaderIn, timeLeft} from './ensemble.js';
 import {hueOf} from './hues.js';
-import {FOLD_EM, indentOf} from './layout.js';
 import {EVENTS} from '../../lenses/shared/znode-requests.js';
+import {FOLD_EM, PADLOCK_EM, indentOf} from './layout.js';
 import {describeClient, describeUnseated, describeZnode, isCutOff, labelsOf, standingOf} from './words.js';
 
 /** @import {Fields, I18n} from '../../types.js' */
@@ -39,6 +39,7 @@ const SIGNS = {
   paused: 'M-2-3v6M2-3v6',
   open: 'M-4-2 0 2 4-2',
   folded: 'M-2-4 2 0-2 4',
+  padlock: 'M-3-1v-2.5a3 3 0 0 1 6 0V-1M-4.5-1h9v7h-9Z',
   child: 'M0 7v3M-6 14v-4H6v4M0 10v4',
 };
 /** In em: the radius of a client's rim. */
@@ -137,6 +138,7 @@ function branch({above, depth, x, y}, layout) {
 function znode(row, {model, layout: {em, rowEm}, i18n, marked = [], isOperable}) {
   const {path, name, text, width, folded, state, notes, isOpen, button = 0} = row;
   const fold = isOpen === undefined ? 0 : FOLD_EM * em;
+  const padlock = row.protected ? PADLOCK_EM * em : 0;
   const [, stem = name, zeros = '', digits = ''] = /^(.*?)(?=\d{10}$)(0*)(\d+)$/.exec(name) ?? [];
   const isTold = model.recent.at(-1)?.paths.includes(path);
   const look = `zt-znode ${row.client && `zt-owned hue-${hueOf(model, row.client)}`}`;
@@ -159,7 +161,8 @@ function znode(row, {model, layout: {em, rowEm}, i18n, marked = [], isOperable})
     [
       ['rect', {class: 'zt-halo', ...body}],
       ['rect', {class: 'zt-body', ...body}],
-      ['text', {class: 'zt-name', x: (fold + width - button) / 2}, words],
+      ['text', {class: 'zt-name', x: (fold + padlock + width - button) / 2}, words],
+      ...when(padlock, () => sign('padlock', {x: fold + 0.85 * em, y: 0}, em)),
       ...when(fold, () => sign(isOpen ? 'open' : 'folded', {x: 0.85 * em, y: 0}, em)),
       ...when(state === 'deleted', () => ['path', {class: 'zt-strike', d: `M${0.4 * em} 0H${width - 0.4 * em}`}]),
       ...notes.map(

@@ -3,6 +3,8 @@
 const MAX_NAME_CHARS = 28,
   MAX_PATH_CHARS = 44,
   MAX_DATA_CHARS = 24;
+/** As in protocols/zookeeper/sealed.py. */
+const SEALED_MARK = '~sealed~';
 
 /** Keeps the end, where names differ. @param {string} text @param {number} most characters */
 export function elided(text, most) {
@@ -18,8 +20,9 @@ export const shortName = name =>
 /** @param {string} path */
 export const shortPath = path => elided(path.split('/').map(shortName).join('/'), MAX_PATH_CHARS);
 
-/** Text in quotes, other bytes in hexadecimal. @param {string} base64 */
+/** Text in quotes, other bytes in hexadecimal, and dots for what is sealed. @param {string} base64 */
 export function dataText(base64) {
+  if (atob(base64).startsWith(SEALED_MARK)) return '•••';
   const bytes = Uint8Array.from(atob(base64), c => c.charCodeAt(0));
   const letters = [...new TextDecoder().decode(bytes, {stream: true}).replace(/\s+/g, ' ')];
   if (!letters.some(c => c < ' ' || c === '\ufffd'))

@@ -6,7 +6,7 @@ import {leaderIn, servingIn, timeLeft, knowledgeOf} from './ensemble.js';
 import {clientIn} from './facts.js';
 import {copyOf, nameOfSession} from './model.js';
 import {dataText, shortPath, elided} from './spelling.js';
-import {isServersOwn, znodesOf} from './znodes.js';
+import {isServersOwn, shownData, znodesOf} from './znodes.js';
 
 /** @import {I18n} from '../../types.js' */
 /** @import {Client} from './clients.js' */
@@ -95,11 +95,14 @@ export function labelsOf(
 }
 
 /** @param {Model} model @param {import('./layout.js').PlacedRow} row @param {I18n} i18n */
-export function describeZnode(model, {path, data, client, state, folded, notes}, {t, comma}) {
+export function describeZnode(model, row, {t, comma}) {
+  const {path, client, state, folded, notes} = row;
+  const data = shownData(row);
   const watches = model.watches.filter(it => it.path === path).slice(0, 8);
   return [
     shortPath(path),
     state === 'deleted' && t('tree.znode.deleted'),
+    row.protected && t('tree.znode.protected'),
     data && !isServersOwn(path) && dataText(data),
     client && t('tree.znode.owner', {who: client}),
     ...watches.map(it => `${nameOfSession(model, it.session)} ${t(`tree.watch.${it.kind}`)}`),

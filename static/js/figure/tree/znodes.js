@@ -7,8 +7,9 @@ import {parentOf} from '../zookeeper-values.js';
 
 /** @import {Fields} from '../../types.js' */
 /** `data` is base64, and may be only the beginning. `children` counts them, and `creates` all that there have been.
+ * It is `protected` if its ACL keeps anybody from reading it.
  * @typedef {{path: string, data: string, owner: number, version: number, creates: number, children: number, czxid: number,
- *   mzxid: number, pzxid: number}} Znode */
+ *   mzxid: number, pzxid: number, protected?: boolean}} Znode */
 /** @typedef {Map<string, Znode>} Znodes */
 /** @typedef {{zxid: number, znodes?: Znodes, previous?: Version, body?: Fields, session?: number}} Version */
 
@@ -16,6 +17,7 @@ const BLANK = {data: '', owner: 0, version: 0, creates: 0, children: 0, czxid: 0
 /** The znodes that servers create themselves, with the numbers of their children. */
 const BUILT_IN = {'/': 1, '/zookeeper': 2, '/zookeeper/config': 0, '/zookeeper/quota': 0};
 const CACHED_VERSIONS = 12;
+const READ = 1;
 
 /** @param {string} path @param {Partial<Znode>} [fields] @returns {Znode} */
 export const znodeAt = (path, fields) => ({...BLANK, path, ...fields});
@@ -79,8 +81,9 @@ function apply(znodes, zxid, body) {
   const data = beginningOf(body.data);
   if (txn === 'create') {
     change(znodes, parentOf(path), ({children}) => ({creates, children: children + 1, pzxid: zxid}));
-    znodes.set(path, znodeAt(path, {data, owner, czxid: zxid, mzxid: zxid, pzxid: zxid}));
+    znodes.set(path, znodeAt(path, {data, owner, czxid: zxid, mzxid: zxid, pzxid: zxid, ...protectionBy(body.acl)}));
   } else if (txn === 'setData') change(znodes, path, () => ({data, version, mzxid: zxid}));
+  else if (txn === 'setACL') change(znodes, path, () => ({protected: undefined, ...protectionBy(body.acl)}));
   else if (txn === 'multi') for (const part of body.bodies ?? []) apply(znodes, zxid, part);
   else if (txn === 'delete' || txn === 'closeSession')
     for (const gone of pathsOf(body)) {
@@ -88,6 +91,13 @@ function apply(znodes, zxid, body) {
       change(znodes, parentOf(gone), ({children}) => ({children: Math.max(0, children - 1), pzxid: zxid}));
     }
 }
+
+/** @param {{perms: number, scheme: string}[]} acl */
+const protectionBy = acl =>
+  acl.some(({perms, scheme}) => scheme === 'world' && perms & READ) ? {} : {protected: true};
+
+/** The data that a picture shows: none of a protected znode. @param {Znode} znode */
+export const shownData = znode => (znode.protected ? '' : znode.data);
 
 /** A znode that is older than all known transactions exists all the same.
  * @param {Znodes} znodes @param {string} path @param {(znode: Znode) => Partial<Znode>} how */

@@ -1,6 +1,7 @@
 /** What one znode is: its path, its data in whatever form it reads best, its stat with every field explained, its ACL. */
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
+import {saveFile} from '../../core/savefile.js';
 import {withTerms} from '../../core/terms.js';
 import {
   base64Of,
@@ -73,10 +74,14 @@ export function briefDetail(explorer) {
   const ids = ['edit', 'create', watch, ...(path === '/' ? [] : [node.numChildren ? 'deleteall' : 'delete'])];
   return html`<h3 class="z-path">${path}</h3>
     ${explorer.isBesideTree ? html`<p class="z-what">${describeZnode(explorer, node)}</p>${skipButton(explorer, node, path)}` : nothing}
+    ${node.withheld ? withheld(explorer) : nothing}
     ${words ? html`<pre class="z-data" tabindex="0" aria-label=${t('zk.data')}>${words}</pre>` : nothing}
     <div class="z-actions">${ids.map(id => actionButton(explorer, id, node, path))}</div>
     ${explorer.isBesideTree ? stat(explorer, node) : nothing}`;
 }
+
+/** @param {Explorer} explorer */
+const withheld = ({ctx}) => html`<p class="p-aside z-withheld">${ctx.i18n.t('zk.data.withheld')}</p>`;
 
 /** Opens the form for a child of the root. @param {Explorer} explorer */
 export const askForNewZnode = explorer => act(explorer, 'create', {data: null, acl: []}, '/');
@@ -157,13 +162,17 @@ function actions(explorer, node, path) {
     explorer.showsAllActions = !showsAllActions;
     explorer.again();
   };
-  const exportUrl = `${explorer.base}/export?${explorer.source.query}&${new URLSearchParams({path})}`;
+  const save = () =>
+    explorer.exportOf(path).then(
+      exported => saveFile(new Blob([JSON.stringify(exported)], {type: 'application/json'}), 'znodes.json'),
+      error => ctx.actions.notice(error.message),
+    );
   return html`<div class="z-actions">${usual.map(button)}
     <button type="button" class="quiet z-more" aria-expanded=${showsAllActions} @click=${toggle}>${t('stage.tabs.more')}</button></div>
     ${
       showsAllActions
         ? html`<div class="z-actions">${[...rest, 'import'].map(button)}
-      <a class="button small" href=${exportUrl} download="znodes.json" title=${t('zk.act.export.text')}>${t('zk.act.export')}</a></div>`
+      <button type="button" class="button small" title=${t('zk.act.export.text')} @click=${save}>${t('zk.act.export')}</button></div>`
         : nothing
     }
     ${may === true ? nothing : html`<p class="p-aside">${t('zk.readonly')} ${t(may)}</p>`}`;
@@ -208,6 +217,7 @@ function readings(node) {
 function data(explorer, node) {
   const {t} = explorer.ctx.i18n;
   const {bytes, text, json} = readings(node);
+  if (node.withheld) return withheld(explorer);
   if (!bytes?.length) return html`<p class="p-empty">${t(bytes ? 'zk.data.empty' : 'zk.data.null')}</p>`;
   const faces = FACES.filter(face => face === 'hex' || face === 'base64' || (face === 'text' ? text : json) !== null);
   const face = faces.includes(explorer.face) ? explorer.face : faces[0];

@@ -13,7 +13,7 @@ import {crashedServer, serverChoice} from './serverchoice.js';
 import {Source, fetchZnodes, momentQuery, znodesUrl} from './source.js';
 import {TreeBesideRing} from './beside-ring.js';
 import {browsingOf} from '../../figure/tree/browsing.js';
-import {SERVICE, serversOf, stateOf} from '../../figure/zookeeper-values.js';
+import {SERVICE, clientService, serversOf, stateOf} from '../../figure/zookeeper-values.js';
 import {Watching} from './watching.js';
 
 /** @typedef {import('../../types.js').Shown} Shown */
@@ -50,6 +50,8 @@ export class Explorer {
     this.face = 'text';
     this.about = '';
     this.status = '';
+    /** The `situation` in which a request's outcome became the status; '' while none is told. */
+    this.outcomeSituation = '';
     /** What a request that failed has left undone. @type {Series|null} */
     this.left = null;
     /** The event by which the last answered request left. */
@@ -67,6 +69,11 @@ export class Explorer {
     return znodesUrl(this.ctx);
   }
 
+  /** A znode and all below it, parents first. @param {string} path */
+  exportOf(path) {
+    return this.fetchJson(`${this.base}/export?${this.source.query}&${new URLSearchParams({path})}`);
+  }
+
   get view() {
     return /** @type {import('../../types.js').View} */ (this.shown?.view);
   }
@@ -82,6 +89,13 @@ export class Explorer {
     return Boolean(this.ctx.showing.picture);
   }
 
+  /** It changes with the branch, and with each line of the shell. The last request's outcome is out of date then. */
+  get situation() {
+    const {store} = this.ctx;
+    const client = store.viewAt(store.head)?.nodes[this.hand.name]?.services[clientService(this.ctx)];
+    return `${store.branch} ${client?.state.shell?.count}`;
+  }
+
   get isServerCrashed() {
     return this.view.nodes[this.server]?.status === 'crashed';
   }
@@ -95,6 +109,7 @@ export class Explorer {
     if (this.isBesideTree) this.tree?.remove();
     this.tree = this.isBesideTree ? null : (this.tree ?? new TreeBesideRing(this.ctx));
     this.origin = committedTree(this.view, store.marks(), shown.seq, store.oldest);
+    if (this.outcomeSituation && this.outcomeSituation !== this.situation && !this.left) this.status = '';
     this.watching.update(shown.seq);
     this.want(shown);
     render(this.panel(), this.root);
@@ -195,6 +210,7 @@ export class Explorer {
   /** @param {string} sentence */
   tell(sentence) {
     this.status = sentence;
+    this.outcomeSituation = '';
     this.left = null;
     this.lastCall = 0;
     this.again();
@@ -233,6 +249,7 @@ export class Explorer {
       outcome.said = t('zk.done', {what});
     }
     this.status = outcome?.said ?? '';
+    this.outcomeSituation = this.situation;
     this.refresh();
     this.again();
     return outcome;

@@ -22,7 +22,14 @@ const EMPTY = JSON.stringify({op: 'multi', operations: []}).length;
 const LONGEST_FILE = 50_000_000;
 const LONGEST_TTL = 2 ** 40 - 1;
 
-/** @typedef {{id: string, path: string, node: any, fields: any, original: string, problem: string, acl: any[], changed: boolean}} Form */
+/** A form stays open so long for its answer. Then it makes way for the picture, and returns if its request fails. */
+const ANSWER_WAIT_MS = 1500;
+/** The forms in which nothing is typed. Their failure is told in the panel. */
+const WITHOUT_INPUT = ['delete', 'deleteall', 'watch'];
+
+/** It is `sent` while its request is under way, and `returned` once that has failed.
+ * @typedef {{id: string, path: string, node: any, fields: any, original: string, problem: string, acl: any[], changed: boolean,
+ *   phase: 'new'|'sent'|'returned'}} Form */
 
 export class Forms {
   /** @param {Explorer} explorer */
@@ -38,6 +45,7 @@ export class Forms {
   /** @param {string} id @param {string} path @param {any} node */
   open(id, path, node) {
     if (id === 'edit' && node.dataLength > LARGEST) return this.explorer.tell(this.t('zk.form.toolarge'));
+    if (id === 'edit' && node.withheld) return this.explorer.ctx.actions.notice(this.t('zk.data.withheld'));
     const data = id === 'edit' ? node.data : '';
     const bytes = bytesOf(data);
     const text = bytes && textOf(bytes);
@@ -53,7 +61,7 @@ export class Forms {
       user: '',
       password: '',
     };
-    this.form = {
+    this.show({
       id,
       path,
       node,
@@ -62,10 +70,22 @@ export class Forms {
       problem: '',
       acl: node.acl.map((/** @type {any} */ a) => ({...a})),
       changed: false,
-    };
+      phase: 'new',
+    });
+    return undefined;
+  }
+
+  /** @param {Form} form */
+  show(form) {
+    this.form = form;
     this.explorer.again();
     if (this.element) openDialog(this.element);
-    return undefined;
+    this.revealProblem();
+  }
+
+  /** A long form on a small screen scrolls. */
+  revealProblem() {
+    if (this.form?.problem) this.element?.querySelector('.z-buttons')?.scrollIntoView({block: 'nearest'});
   }
 
   /** @returns {HTMLDialogElement|null} */
@@ -290,22 +310,40 @@ export class Forms {
 
   async submit() {
     const {form} = this;
-    if (!form) return;
-    const operation = await this.operation(form).catch(error => {
+    if (!form || form.phase === 'sent') return;
+    const {phase} = form;
+    Object.assign(form, {phase: 'sent', problem: ''});
+    const operation = await this.operation(form, phase === 'returned').catch(error => {
       form.problem = error.message;
       return null;
     });
     const requests = operation && form.id === 'import' ? inParts(operation.operations) : [operation ?? {}];
     if (operation && requests.some(request => JSON.stringify(request).length > MOST))
       form.problem = this.t('zk.form.toolarge');
-    if (!operation || form.problem) return this.explorer.again();
-    this.close();
-    await this.explorer.perform(this.t(`zk.form.${form.id}`, {path: form.path}), ...requests);
-    return undefined;
+    if (operation && !form.problem) return this.send(form, requests);
+    form.phase = phase;
+    this.explorer.again();
+    return this.revealProblem();
   }
 
-  /** @param {Form} form @returns {Promise<Record<string, any>|null>} */
-  async operation(form) {
+  /** What was typed is kept until the request has succeeded. Of several, the panel keeps those that are left.
+   * @param {Form} form @param {Record<string, any>[]} requests */
+  async send(form, requests) {
+    const {explorer} = this;
+    const mayReturn = requests.length === 1 && !WITHOUT_INPUT.includes(form.id);
+    const closeIt = () => this.form === form && this.close();
+    const isAnsweredAtOnce = mayReturn && explorer.isBesideTree && explorer.ctx.playhead.playing;
+    if (!isAnsweredAtOnce) closeIt();
+    const timer = setTimeout(closeIt, ANSWER_WAIT_MS);
+    const outcome = await explorer.perform(this.t(`zk.form.${form.id}`, {path: form.path}), ...requests);
+    clearTimeout(timer);
+    if (!mayReturn || !outcome || outcome.error === 0 || (this.form && this.form !== form)) closeIt();
+    else this.show(Object.assign(form, {phase: 'returned', problem: outcome.said}));
+  }
+
+  /** @param {Form} form @param {boolean} isAgain whether its request has failed before
+   * @returns {Promise<Record<string, any>|null>} */
+  async operation(form, isAgain) {
     const {id, path, node, fields} = form;
     const {t} = this;
     const at = (/** @type {string} */ to) => {
@@ -325,14 +363,16 @@ export class Forms {
     }
     if (id === 'watch') return {...WATCH_REQUESTS[fields.kind], path};
     if (id === 'delete') return {op: 'delete', path, version: node.stat.version};
-    if (id === 'acl') return {op: 'setACL', path, acl: form.acl, version: node.stat.aversion};
+    const known = (isAgain && this.explorer.source.answerAt(path)?.node) || node; // a BadVersion has been told
+    if (id === 'acl') return {op: 'setACL', path, acl: form.acl, version: known.stat.aversion};
     if (id === 'import') return this.importing(path, fields.text);
-    const rows = await this.subtreeOf(path);
+    /** @type {any[]} */ const rows = (await this.explorer.exportOf(path)).znodes;
     // A rename only deletes what it has copied: a value that was set in the meantime must not be lost.
     const versionOf = (/** @type {any} */ row) => (id === 'rename' ? row.version : -1);
     const removals = rows.map(row => ({op: 'delete', path: row.path, version: versionOf(row)})).reverse();
     if (id === 'deleteall') return {op: 'multi', operations: removals};
     const to = at(fields.name);
+    this.checkWhole(rows);
     if (to === path || to.startsWith(`${path}/`)) throw new Error(t('zk.form.inside'));
     const creations = rows.map(row =>
       this.create(to + row.path.slice(path.length), dataOf(row), row.kind, false, row.acl, row.ttl),
@@ -367,10 +407,10 @@ export class Forms {
     return {op, path, data, acl, flags, ...(kind === 'ttl' && {ttl: ttl ?? 60000})};
   }
 
-  /** @param {string} path @returns {Promise<any[]>} a znode and all below it, parents first */
-  async subtreeOf(path) {
-    const {base, source, fetchJson} = this.explorer;
-    return (await fetchJson(`${base}/export?${source.query}&${new URLSearchParams({path})}`)).znodes;
+  /** A znode whose data was withheld would be created empty. @param {any[]} rows of an export */
+  checkWhole(rows) {
+    const row = rows.find(({withheld}) => withheld);
+    if (row) throw new Error(this.t('zk.form.withheld', {path: row.path}));
   }
 
   /** What an export has, under `path` in place of its own root. @param {string} path @param {string} text */
@@ -389,6 +429,7 @@ export class Forms {
     if (wrong >= 0) throw new Error(t('zk.form.badrow', {number: wrong + 1, root}));
     const rows = given.znodes.filter((/** @type {any} */ row) => !`${row.path}/`.startsWith('/zookeeper/'));
     if (!rows.length) throw new Error(t('zk.form.norows'));
+    this.checkWhole(rows);
     const moved = (/** @type {string} */ p) => (root === '/' ? (p === '/' ? to : to + p) : to + p.slice(root.length));
     return {
       op: 'multi',

@@ -14,9 +14,10 @@ export const znodesUrl = ({store}) => `${store.branchUrl(store.branch)}/znodes`;
  * @returns {Record<string, string>} */
 export const momentQuery = ({store}, {live, seq}) => (live || seq >= store.head ? {} : {seq: String(seq)});
 
-/** Rejects with the server's sentence, in the page's language. @param {import('../../types.js').Ctx} ctx @param {string} url with a query */
-export async function fetchZnodes({i18n}, url) {
-  const response = await ask(`${url}&lang=${i18n.lang()}`);
+/** Rejects with the server's sentence, in the page's language. The page's secret shows the room whether it drives.
+ * @param {import('../../types.js').Ctx} ctx @param {string} url with a query */
+export async function fetchZnodes({i18n, connection}, url) {
+  const response = await ask(`${url}&lang=${i18n.lang()}`, {headers: {'Quorumscope-Page': connection.page}});
   const body = await response.json();
   if (!response.ok) throw new Error(body.message);
   return body;

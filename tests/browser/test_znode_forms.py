@@ -1,0 +1,67 @@
+"""The explorer's forms keep what was typed, and a protected znode shows its data only to drivers."""
+
+from __future__ import annotations
+
+import json
+
+from playwright.sync_api import Locator, Page, expect
+
+from app.texts import catalogue
+from tests.browser.conftest import OpenPage
+from tests.browser.pages import QUIET, show
+from tests.browser.sizes import LAPTOP
+from tests.browser.test_tree import TREE, znode
+from tests.browser.test_tree_browsing import creating, visit
+from tests.browser.test_zookeeper import row
+from tests.serving import Served
+
+TEXT = catalogue("en", "zookeeper", "tree")
+PROTECT = "tell c1 zk 'create /secret hidden digest:alice:aYXlLOpEooaV1cRAvUL1fp9Qt7E=:cdrwa'"
+
+
+def button(page: Page, key: str) -> Locator:
+    return page.locator(".z-explorer").get_by_role("button", name=TEXT[key], exact=True)
+
+
+def test_a_form_keeps_its_data_when_its_request_fails(open_page: OpenPage, served: Served) -> None:
+    _, page = visit(open_page, served, creating("/taken"))
+    form = page.locator(".z-form")
+    row(page, "/").click()
+    button(page, "zk.act.create").click()
+    form.get_by_label(TEXT["zk.form.name"], exact=True).fill("taken")
+    form.locator("textarea").fill("a long text")
+    form.locator("button.primary").click()
+    expect(form.locator(".z-problem")).to_have_text(TEXT["zk.error.110"].format(path="/taken"))
+    expect(form.locator(".z-problem")).to_be_in_viewport()
+    form.get_by_label(TEXT["zk.form.name"], exact=True).fill("free")
+    page.keyboard.press("Enter")
+    expect(form).to_be_hidden()
+    expect(znode(page, "/free")).to_contain_text("a long text")
+
+
+def test_a_refusal_ends_with_the_next_line_of_the_shell(open_page: OpenPage, served: Served) -> None:
+    _, page = visit(open_page, served, PROTECT)
+    refusal = page.locator(".caption-words", has_text="NoAuth")
+    show(page, "shell")
+    for line, count in (("get /secret", 1), ("whoami", 0), ("get /secret", 1), ("addauth digest alice:x", 0)):
+        page.locator("#z-line").fill(line)
+        page.keyboard.press("Enter")
+        expect(refusal).to_have_count(count)
+    sentence = TEXT["beat.tree.authenticated"].format(who="z1")
+    expect(page.locator(".caption-words")).to_contain_text(sentence)
+
+
+def test_a_protected_znode_has_a_padlock_and_data_for_drivers(open_page: OpenPage, served: Served) -> None:
+    room, driver = visit(open_page, served, PROTECT)
+    viewer = open_page(room.viewer + TREE, LAPTOP, script=QUIET, motion="reduce")
+    for page in (driver, viewer):
+        expect(znode(page, "/secret").locator(".zt-padlock")).to_be_visible()
+        expect(znode(page, "/secret")).not_to_contain_text("hidden")
+        row(page, "/secret").click()
+    expect(viewer.locator(".z-withheld")).to_have_text(TEXT["zk.data.withheld"])
+    expect(driver.locator(".z-data")).to_have_text("hidden")
+    button(driver, "zk.tools").click()
+    button(driver, "stage.tabs.more").click()
+    with driver.expect_download() as download:
+        button(driver, "zk.act.export").click()
+    assert json.loads(download.value.path().read_text())["znodes"][0]["text"] == "hidden"
