@@ -85,9 +85,9 @@ def _survey(branches: list[Branch], secrets: Secrets) -> None:
     for start in {_start_of(it.timeline) for it in branches if it.timeline.origin}:
         if start is not None:
             sealed_keyframe(start, survey)
-    for tree in (
-        {tree for branch in branches for tree in trees_of(branch)} if survey.written or secrets.ids else ()
-    ):
+    if not survey.written and not secrets.ids:
+        return
+    for tree in {tree for branch in branches for tree in trees_of(branch)}:
         for path, node in tree.walk():
             name = without_sequence(path) if is_protected(node.acl) else ""
             if name and (name in survey.written or any(secrets.knows(it.id) for it in node.acl)):

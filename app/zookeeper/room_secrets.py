@@ -16,6 +16,7 @@ from app.zookeeper import SERVICE
 from app.zookeeper.sealing import Sealer, is_sealed_id, sealed_id, without_sequence
 from app.zookeeper.vault import Vault, new_salt
 from protocols.zookeeper.acl import is_protected
+from protocols.zookeeper.prepare import DEFAULTS
 from protocols.zookeeper.sealed import is_sealed
 from protocols.zookeeper.tree import Tree
 
@@ -44,7 +45,8 @@ class Secrets:
         if id == self.super_id:
             return id
         sealed = sealed_id(self.vault, id)
-        self.ids.add(sealed)
+        if id != DEFAULTS.super_digest:  # it is no secret, and the room's own clients need it unsealed
+            self.ids.add(sealed)
         return sealed
 
     def knows(self, id: str) -> bool:

@@ -147,6 +147,11 @@ def test_nothing_from_the_trace_opens_the_znode(room: Live) -> None:
         pytest.raises(ZooKeeperError),
     ):
         plain.ask(ops.AddAuth("sealed", held.acl[0].id.encode()))
+    with room.served.enter(token=LIVE_TOKEN) as driver:
+        driver.ask("command", text="join z1 on zookeeper")
+        for line in ("addauth digest super:test", "get /s"):
+            driver.ask("command", text=f"tell z1 zk '{line}'", answer=True)
+        eventually(lambda: any("protected bytes" in line for line in output(room, "z1")))
     thief = room.client()
     for path in ("/copy", "/zookeeper/quota/s/zookeeper_limits"):
         thief.create(path, held.data, makepath=True)
