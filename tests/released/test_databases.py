@@ -19,6 +19,7 @@ from tests.released.stored import HERE, serving_sample
 from tests.rooms.test_actions import MARK, Page
 from tests.sweeping import sampled
 from tests.teach.classes.held import Browser
+from tests.teach.classes.test_live_cluster import press
 from tests.zookeeper.live import eventually
 
 FORMATS = sorted(
@@ -242,3 +243,17 @@ def test_the_commands_of_an_earlier_format_cannot_be_undone(tmp_path) -> None:
         used = [it.tree.current for it in rooms if it.tree.current.timeline.journal]
         assert used
         assert all(it.undo_floor > it.timeline.journal[-1][0] and not it.actions for it in used)
+
+
+def test_a_class_returns_from_its_live_cluster_to_its_vote(opened) -> None:
+    served, was = opened
+    if "live_cluster" in was:
+        id, lead = was["live_cluster"]["id"], Browser(served)
+        lead.post(f"classes/{id}/lead", 204, token=was["live_cluster"]["token"])
+        session = served.classes.get(id)
+        assert (session.state.is_live, session.state.live_tab) == (True, "zookeeper/tree")
+        assert session.room.tree.current.timeline.view()["nodes"]["n2"]["status"] == "crashed"
+        press(lead, id, "next")
+        assert session.state.question.answers == {"p1": "1"}
+        parts = lead.http.get(f"/api/classes/{id}/storyboard").json()["plan"]["parts"]
+        assert parts[1] == was["live_cluster"]["experiment"]
