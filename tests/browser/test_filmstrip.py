@@ -29,8 +29,10 @@ def test_forty_cards_fit_a_laptop_and_move_by_keyboard(open_page, served):
     expect(cards.nth(1)).to_be_focused()
     titles = [it["text"]["en"] for it in stored_parts(page, served)]
     assert (titles[:2], titles[-1]) == (["S2", "S4"], "S1")
-    click(page, "plan.restore")
-    expect(page.locator("#fs-chosen")).to_have_text("S3")
+    page.keyboard.press("Delete")
+    for title in ("S4", "S3"):
+        click(page, "plan.restore")
+        expect(page.locator("#fs-chosen")).to_have_text(title)
 
 
 def test_one_search_finds_lessons_and_scenarios_and_adds_after_the_chosen_part(open_page, served):

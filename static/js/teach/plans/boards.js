@@ -14,7 +14,8 @@ const essenceOf = ({notes: _notes, hidden: _hidden, ...part}) => JSON.stringify(
 export class Boards {
   /** By a part's essence. @type {Map<string, Promise<Answer>>} */
   asked = new Map();
-  /** The newest answer about each part. It stays while the teacher types. @type {WeakMap<object, Answer>} */
+  /** What is known of each part. Its screens stay while the teacher types, also while it is unfinished.
+   * @type {WeakMap<object, {board?: Part, lacks?: string}>} */
   latest = new WeakMap();
 
   /** @param {() => void} draw */
@@ -24,8 +25,7 @@ export class Boards {
 
   /** @param {any} part @returns {Entry} */
   entryOf(part) {
-    const answer = this.latest.get(part);
-    return answer && 'lacks' in answer ? {id: part, part, lacks: answer.lacks} : {id: part, part, board: answer};
+    return {id: part, part, ...this.latest.get(part)};
   }
 
   /** @param {any[]} parts @returns {Promise<Answer[]>} about the parts as they are now */
@@ -50,7 +50,11 @@ export class Boards {
       const some = parts.slice(at, at + PARTS_PER_REQUEST);
       const essences = some.map(essenceOf);
       const answers = await this.ask(some);
-      for (const [i, part] of some.entries()) if (essenceOf(part) === essences[i]) this.latest.set(part, answers[i]);
+      for (const [i, answer] of answers.entries()) {
+        const part = some[i];
+        if (essenceOf(part) !== essences[i]) continue; // a newer answer will come
+        this.latest.set(part, 'lacks' in answer ? {...this.latest.get(part), ...answer} : {board: answer});
+      }
       this.draw();
     }
   }

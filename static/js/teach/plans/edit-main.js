@@ -8,10 +8,9 @@ import {linkIn} from '../../core/experiment-link.js';
 import {inTab} from '../../core/keeping.js';
 import {Unreadable} from '../../core/unreadable.js';
 import {byId, mountPage} from '../../pages/page.js';
-import {lacksDescription} from '../description.js';
 import {focusOn, keepingFocus} from '../focus.js';
 import {filmstrip, focusCard, totalOf} from '../storyboard/filmstrip.js';
-import {Handout} from '../storyboard/handout.js';
+import {Handout, removeHandout} from '../storyboard/handout.js';
 import {Pictures} from '../storyboard/pictures.js';
 import {PartPane} from '../storyboard/screens.js';
 import {takeLinkFor} from './adding.js';
@@ -21,6 +20,7 @@ import {Dragging} from './dragging.js';
 import {takeLink} from './experiment.js';
 import {clamp, numberField, setField} from './fields.js';
 import {checkImageFiles, inDeckOrder, uploadImage, withImages} from './images.js';
+import {notices} from './notices.js';
 import {PartForm, fresh} from './part.js';
 import {PartSearch} from './search.js';
 import {PlanSettings} from './settings.js';
@@ -47,7 +47,7 @@ export class Editor {
   /** Why the last other request has failed. */ problem = '';
   /** Why no class can follow the saved plan yet, and in which part. */ lack = {lacks: '', lacking: null};
   /** How far the images of a deck are. @type {{done: number, of: number}|null} */ upload = null;
-  /** The part that *Undo* brings back. @type {Removed|null} */ removed = null;
+  /** The parts that *Undo* brings back, the last first. @type {Removed[]} */ removed = [];
   timer = 0;
 
   /** @param {import('../../types.js').I18n} i18n @param {string} key */
@@ -135,8 +135,10 @@ export class Editor {
     return Promise.all([this.boards.update([...this.parts]), this.form.loadLessonsOf(this.parts)]);
   }
 
-  onChange() {
-    this.removed = null;
+  /** @param {Removed[]} [removed] what *Undo* can bring back afterwards */
+  onChange(removed = []) {
+    this.removed = removed;
+    removeHandout();
     this.draft?.keep();
     this.saveAfter(TYPING_PAUSE_MS);
     this.draw();
@@ -236,8 +238,7 @@ export class Editor {
   /** @param {number} index */
   remove(index) {
     const [part] = this.parts.splice(index, 1);
-    this.onChange();
-    this.removed = {part, index, file: withImages({parts: [part]}).catch(() => ({}))};
+    this.onChange([{part, index, file: withImages({parts: [part]}).catch(() => ({}))}, ...this.removed]);
     this.choose(Math.max(0, Math.min(index, this.parts.length - 1)));
     focusCard(this, this.chosen);
   }
@@ -250,7 +251,7 @@ export class Editor {
     }
     if (this.parts.includes(part)) return; // after a double click
     this.parts.splice(index, 0, part);
-    this.onChange();
+    this.onChange(this.removed.filter(it => it.part !== part));
     this.choose(this.parts.indexOf(part));
     focusCard(this, this.chosen);
   }
@@ -363,7 +364,7 @@ export class Editor {
       this.runAndReport(() => this.search.open());
     };
     const last = html`<button type="button" class="fs-add" aria-label=${t('plan.add.last')} @click=${addLast}>＋</button>`;
-    return html`<div class="fs">${this.bar()}<div class="fs-cards">${filmstrip(this, this.pictures, last)}${this.notices()}</div>${this.side()}</div>`;
+    return html`<div class="fs">${this.bar()}<div class="fs-cards">${filmstrip(this, this.pictures, last)}${notices(this)}</div>${this.side()}</div>`;
   }
 
   bar() {
@@ -378,36 +379,6 @@ export class Editor {
         <span class="pl-handout">${this.handout.template()}</span>
         <button type="button" class="button" aria-expanded=${String(this.pane === 'more')} @click=${more}>${t(taught ? 'plan.more.taught' : 'plan.more')}</button>
         <button type="button" class="button primary" ?disabled=${!this.parts.length} @click=${() => this.teach()}>${t('plans.teach')}</button></div></header>`;
-  }
-
-  notices() {
-    const {t} = this.i18n;
-    const {removed, saveError, upload} = this;
-    const button = (/** @type {string} */ key, /** @type {() => unknown} */ run) =>
-      html`<button type="button" class="button small" @click=${run}>${t(key)}</button>`;
-    const notice = (/** @type {string} */ name, /** @type {string} */ text, /** @type {unknown[]} */ ...buttons) =>
-      html`<p class="pl-tools pl-notice ${name}"><span data-announce=${name === 'pl-undescribed' ? nothing : 'result'}>${text}</span>${buttons}</p>`;
-    const sides = /** @type {const} */ (['mine', 'theirs']).map(it =>
-      button(`plan.conflict.${it}`, () => this.save(it)),
-    );
-    const undescribed = this.parts.filter(lacksDescription);
-    const describe = button('plan.describe', () => this.askForDescription(undescribed[0]));
-    const isConflict = saveError?.code === 'plan-conflict';
-    return html`<div class="pl-notices">
-      ${isConflict ? notice('pl-problem pl-conflict', t('errors.plan-conflict'), ...sides) : nothing}
-      ${saveError && !isConflict ? notice('pl-problem', this.sentenceOf(saveError)) : nothing}
-      ${this.problem ? notice('pl-problem', this.problem) : nothing}
-      ${upload ? notice('', t('plan.deck.progress', upload)) : nothing}
-      ${
-        removed
-          ? notice(
-              '',
-              t('plan.removed', {number: removed.index + 1}),
-              button('plan.restore', () => this.runAndReport(() => this.restore(removed))),
-            )
-          : nothing
-      }
-      ${undescribed.length && !upload ? notice('pl-undescribed', t('plan.undescribed', {count: undescribed.length}), describe) : nothing}</div>`;
   }
 
   side() {

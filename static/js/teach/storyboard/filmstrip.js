@@ -7,7 +7,7 @@ import {BASE} from '../../core/base.js';
 import {lacksDescription} from '../description.js';
 import {focusOn} from '../focus.js';
 import {sentencesOf} from '../markdown.js';
-import {pictured, translated} from './card.js';
+import {translated} from './card.js';
 
 /** @import {I18n} from '../../core/i18n.js' */
 /** @import {Pictures} from './pictures.js' */
@@ -33,7 +33,8 @@ export const signOf = kind =>
 
 /** @param {Entry} entry @param {I18n} i18n */
 export const titleOf = ({part, board}, i18n) =>
-  translated(board?.title ?? {}, i18n) || i18n.t(`plan.kind.${part.kind}`);
+  translated(board?.title ?? (part.kind === 'question' ? part.text : null) ?? {}, i18n) ||
+  i18n.t(`plan.kind.${part.kind}`);
 
 /** @param {Entry[]} entries */
 export const minutesOf = entries => entries.reduce((sum, {part}) => sum + (part.hidden ? 0 : part.minutes), 0);
@@ -53,14 +54,14 @@ export function totalOf({entries, i18n}) {
 /** @param {Entry} entry @param {Pictures} pictures @param {I18n} i18n */
 function thumbnail(entry, pictures, i18n) {
   const {id, part, board} = entry;
-  const screen = pictured(board?.screens ?? []);
+  const screen = board?.screens.find(it => it.picture);
   const [title, ...lines] = sentencesOf(translated(board?.screens[0]?.slide?.text ?? {}, i18n) ?? []);
   if (part.image) return html`<img src="${BASE}/api/images/${part.image}" alt="" loading="lazy" draggable="false">`;
   if (title)
     return html`<span class="fs-lines">${(lines.length ? lines.slice(0, 6) : [title]).map(it => html`<span>${it}</span>`)}</span>`;
   if (board?.still) return pictures.still(id, board.still);
-  if (screen) return pictures.ofScreen(pictured(board?.screens.slice(0, 1) ?? []) ?? screen);
-  return pictures.ofOwnRun(entry) ?? signOf(part.kind);
+  const picture = screen ? pictures.ofScreen(screen) : pictures.ofOwnRun(entry);
+  return picture && picture !== nothing ? picture : signOf(part.kind);
 }
 
 /** @param {Host} host @param {number} number */
@@ -78,7 +79,7 @@ function onKey(host, e) {
   const steps = {ArrowLeft: -1, ArrowRight: 1, ArrowUp: -row, ArrowDown: row, Home: -Infinity, End: Infinity};
   if (e.altKey || e.ctrlKey || e.metaKey) return;
   if (e.key === 'Enter') focusOn(root.querySelector('.fs-pane h2'));
-  else if (e.key === 'Delete' || e.key === 'Backspace') host.remove?.(chosen);
+  else if (['Delete', 'Backspace'].includes(e.key) && !e.repeat) host.remove?.(chosen);
   else if (e.key in steps) {
     const to = Math.max(0, Math.min(cards.length - 1, chosen + steps[e.key]));
     if (e.shiftKey) host.move?.(chosen, to);

@@ -8,6 +8,10 @@ import {pictureAddress} from './card.js';
 /** @import {I18n} from '../../core/i18n.js' */
 /** @import {Entry} from './types.js' */
 
+/** With these statuses, a drawing after that time asks again. */
+const BUSY = [429, 503];
+const RETRY_MS = 3000;
+
 export class Pictures {
   /** The address of each picture's data by its request, or '' until it has come. @type {Map<string, string>} */
   drawn = new Map();
@@ -39,6 +43,7 @@ export class Pictures {
       this.waiting.push(async () => {
         const response = await ask(address, init);
         if (response.ok) this.drawn.set(key, URL.createObjectURL(await response.blob()));
+        else if (BUSY.includes(response.status)) setTimeout(() => this.drawn.delete(key), RETRY_MS);
       });
       this.fetchAll();
     }

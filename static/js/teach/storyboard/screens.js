@@ -3,7 +3,7 @@
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {live} from '../../../vendor/lit-html/directives/live.js';
 import {repeat} from '../../../vendor/lit-html/directives/repeat.js';
-import {cardContent, pictured, stepsOf, translated} from './card.js';
+import {cardContent, stepsOf, translated} from './card.js';
 import {isUndecided, minutesOf, titleOf} from './filmstrip.js';
 
 /** @import {Card} from '../class/wire.js' */
@@ -82,13 +82,13 @@ export class PartPane {
   picture(entry) {
     const {host, i18n, pictures} = this;
     const screens = entry.board?.screens ?? [];
-    if (screens[0]?.slide)
-      return html`<div class="fs-slide" role="group" tabindex="0" aria-label=${i18n.t('plan.slide.preview')}>${cardContent(screens[0], i18n)}</div>`;
+    if (entry.part.kind === 'slide')
+      return html`<div class="fs-slide" role="group" tabindex="0" aria-label=${i18n.t('plan.slide.preview')}>${screens[0] ? cardContent(screens[0], i18n) : nothing}</div>`;
     const drawn = screens.filter(it => it.picture);
     const shown =
       drawn.find(it => this.is('shown', it)) ??
       drawn.find(it => this.idOf(it) === host.current) ??
-      pictured(drawn.filter(it => !it.isHidden && it.kind !== 'title').slice(0, 1)) ??
+      drawn.find(it => !it.isHidden && it.kind !== 'title') ??
       drawn[0];
     const picture = shown ? pictures.ofScreen(shown) : pictures.ofOwnRun(entry);
     return picture ? html`<div class="fs-picture">${picture}</div>` : nothing;
