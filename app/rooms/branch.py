@@ -85,7 +85,7 @@ class Branch:
         self._owed = 0.0  # virtual microseconds, less than one
         self._skipped = 0  # virtual microseconds that the next batch covers beyond what `speed` says
         self._unshown: list[Event] = []
-        self._snapshot: tuple[tuple[int, int, int], str] | None = None
+        self._snapshot: tuple[tuple[Timeline, int, int, int], str] | None = None
 
     @property
     def is_used(self) -> bool:
@@ -360,7 +360,7 @@ class Branch:
         moves to a branch): it is encoded once."""
         self.catch_up()
         line = self.timeline
-        moment = (line.head, line.time, line.oldest_event)
+        moment = (line, line.head, line.time, line.oldest_event)
         if self._snapshot is None or self._snapshot[0] != moment:
             text = wire.message(
                 "snapshot",

@@ -157,6 +157,7 @@ class ZnodeSummary(Answer):
     num_children: int
     ephemeral_owner: int
     data_length: int
+    protected: bool = ABSENT
     ttl: int = ABSENT
     ttl_left: int | None = ABSENT
 
@@ -168,6 +169,7 @@ class ZnodeChild(ZnodeSummary):
 class ZnodeDetails(ZnodeSummary):
     stat: dict[str, int]
     data: str | None
+    withheld: bool = ABSENT
     acl: list[ZnodeAcl]
 
 
@@ -199,6 +201,7 @@ class ExportedZnode(Answer):
     path: str
     text: str = ABSENT
     data: str | None = ABSENT
+    withheld: bool = ABSENT
     acl: list[ZnodeAcl]
     kind: str
     version: int
@@ -234,6 +237,7 @@ class ZooKeeperSessions(ZooKeeperServer):
 class OutlinedZnode(Answer):
     path: str
     data: str
+    protected: bool = ABSENT
     owner: int
     version: int
     creates: int

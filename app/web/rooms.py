@@ -20,7 +20,7 @@ from app.web.room_models import RoomDescription
 from app.web.room_titles import title_of
 from app.work.queue import read_text, take_turn
 from app.zookeeper.client_ports import for_real_clients
-from app.zookeeper.typed import as_meant
+from app.zookeeper.typed import drivers_command
 from protocols.registry import PROTOCOLS
 
 router = APIRouter(prefix="/api", tags=["api"], responses=PROBLEMS)
@@ -186,5 +186,5 @@ async def command(room: MyRoom, new: NewCommand) -> Done:
     """Give the cluster a command, with the room's token in `Authorization: Bearer TOKEN`. With `at` in the
     past, a new branch starts at that moment."""
     at = wire.At(new.at.branch, new.at.seq, new.at.time) if new.at else None
-    done = room.command(as_meant(new.text), at)
+    done = room.command(drivers_command(room, new.text), at)
     return Done(**done, kept=await room.barrier.wait_until_durable())
