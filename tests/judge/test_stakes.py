@@ -98,7 +98,9 @@ def test_an_entry_beyond_the_end_of_the_new_leaders_log_is_not_overwritten(judge
 @pytest.mark.parametrize("service", LOGS)
 def test_an_entry_that_is_not_at_stake_gets_no_sentence(judge, service):
     assert "x=8" not in " ".join(story(judge, service, WRITE, 500, "crash {0}"))
-    assert story(judge, service, WRITE, 25, "crash {1}")[-1].startswith(f"{CERTAIN}, because")
+    last = story(judge, service, WRITE, 25, "crash {1}")[-1]
+    assert last.startswith(f"{CERTAIN} unless another server took over, because")
+    assert story(judge, service, WRITE, 45, "crash {1}")[-1].startswith(f"{CERTAIN}, because")
 
 
 @pytest.mark.parametrize("service", LOGS)

@@ -48,6 +48,10 @@ function reportsIn(scene) {
   return reports.sort((a, b) => compare(b.ballot, a.ballot));
 }
 
+/** @param {Report} report @param {Omit<Report, 'id'>|null} accepted */
+const isSameReport = (report, accepted) =>
+  accepted?.value === report.value && compare(accepted.ballot, report.ballot) === 0;
+
 /** About the value with the highest ballot, unless a server of the majority knows the choice.
  * @param {import('../../figure/story/experiment.js').Experiment} experiment @returns {Survival|null} */
 function answer({before, after: scene, faults}) {
@@ -70,7 +74,8 @@ function answer({before, after: scene, faults}) {
   const isBusy = (/** @type {Scene} */ at) => at.up.some(id => at.state(id).phase !== 'idle' && !isAt(at, id));
   const isLed = side.includes(node) && isAt(scene, node) && !isBusy(scene) && !inFlight(scene, 'ClientRequest').length;
   const write = {value, entry: value, node, nodes: own.map(({id}) => id).sort()};
-  const found = survivalOf(scene, members, write, isLed);
+  const stored = own.filter(it => isSameReport(it, scene.state(it.id).accepted)).map(({id}) => id);
+  const found = survivalOf(scene, members, write, isLed, stored);
   const isChosen = reports.filter(it => isSameBallot(it.ballot, ballot)).length >= found.params.need;
   if (!isChosen && isOvertaken(scene, value, write.nodes)) return null;
   const isOverridden = inFlight(scene, 'Accept').some(m => m.fields.value !== value);
@@ -79,7 +84,7 @@ function answer({before, after: scene, faults}) {
   const next = nextProposal(scene);
   const isRivalled = next && next.value !== value && side.includes(next.node) && !isChosen && !isBusy(before);
   if ((isUnsure && !isChosen) || !(faults.length || isRivalled)) return null;
-  return isRivalled ? withProposer(found, next.node) : found;
+  return isRivalled ? withProposer(found, next.node, stored) : found;
 }
 
 /** Whether a higher Prepare happens to reach an acceptor just before the value does. That is luck, and no rule's doing.
@@ -105,11 +110,14 @@ function nextProposal(scene) {
 }
 
 /** A proposer counts its own promise first, so one that has the value keeps it. One that lacks it is named last, because the
- * other ending silences the first. @param {Survival} found @param {string} node @returns {Survival} */
-function withProposer(found, node) {
+ * other ending silences the first. @param {Survival} found @param {string} node
+ * @param {string[]} stored those that have the value already @returns {Survival} */
+function withProposer(found, node, stored) {
   const {truth, params, sides} = found;
-  if (truth === 'either' && sides.holders.includes(node))
-    return {...found, truth: 'yes', reason: 'proposer', params: {...params, proposer: node}};
+  if (truth === 'either' && sides.holders.includes(node)) {
+    const assumes = stored.includes(node) ? undefined : 'copies';
+    return {...found, truth: 'yes', reason: 'proposer', params: {...params, proposer: node}, assumes};
+  }
   const lacking = sides.lacking.toSorted((a, b) => Number(a === node) - Number(b === node));
   return {...found, sides: {...sides, lacking}};
 }

@@ -10,13 +10,16 @@ import {majorityIn} from '../leaders/situations.js';
 /** @import {Scene} from '../scene.js' */
 /** @import {Band} from '../../../figure/story/types.js' */
 /**
- * Whether a write survives, whichever server is slow, as long as nothing else fails or is repaired.
+ * Whether a write survives, as long as nothing else fails or is repaired.
  * @typedef {object} Survival
  * @property {'yes'|'no'|'either'} truth
  * @property {'leader'|'overlap'|'unseen'|'unsent'|'race'|'replaced'|'winner-has'|'winner-lacks'|'proposer'} reason
+ * @property {Assumption} [assumes] about timing. Without one, the truth holds whichever server is slow
  * @property {Fields} params the write and its name `entry`, the `nodes` that it reaches, the counts, and its leader `node`
  * @property {Sides} sides with all servers heard. If the write can end either way then, silence or a timer has only chosen one way
  */
+/** The write's `leader` is not replaced; the `copies` in flight arrive before any election; a `candidate` is not slow.
+ * @typedef {'leader'|'copies'|'candidate'} Assumption */
 /** The servers that can form a majority, with and without the write. @typedef {{holders: string[], lacking: string[], need: number}} Sides */
 /** How a run has left a write. @typedef {'yes'|'no'|'open'} Ending */
 
@@ -31,13 +34,15 @@ function sidesIn(scene, voters, nodes) {
 export const isRace = ({holders, lacking, need}) => holders.length > 0 && lacking.length >= need;
 
 /** @param {Scene} scene in which a majority is left @param {string[]} voters
- * @param {Fields & {nodes: string[]}} write @param {boolean} isLed whether its leader is still at work @returns {Survival} */
-export function survivalOf(scene, voters, write, isLed) {
+ * @param {Fields & {nodes: string[]}} write @param {boolean} isLed whether its leader is still at work
+ * @param {string[]} [stored] those of its `nodes` that have it already @returns {Survival} */
+export function survivalOf(scene, voters, write, isLed, stored = write.nodes) {
   const {holders, lacking, need} = sidesIn(scene, voters, write.nodes);
   const params = {...write, ...majorityIn(scene, voters).counts, lacking, voters: voters.length < scene.members.length};
   const facts = {params, sides: sidesIn(scene.withAllHeard, voters, write.nodes)};
-  if (isLed) return {...facts, truth: 'yes', reason: 'leader'};
-  if (lacking.length < need) return {...facts, truth: 'yes', reason: 'overlap'};
+  const isSafe = sidesIn(scene, voters, stored).lacking.length < need;
+  if (isLed) return {...facts, truth: 'yes', reason: 'leader', assumes: isSafe ? undefined : 'leader'};
+  if (lacking.length < need) return {...facts, truth: 'yes', reason: 'overlap', assumes: isSafe ? undefined : 'copies'};
   return holders.length ? {...facts, truth: 'either', reason: 'race'} : {...facts, truth: 'no', reason: 'unseen'};
 }
 
@@ -60,9 +65,9 @@ export function survivalInWords(answer, ending, band) {
 }
 
 /** @param {Survival} answer @param {Ending} ending @param {string[]} quorum @returns {[string, Fields?]|null} */
-function wordingOf({truth, reason, params, sides}, ending, quorum) {
+function wordingOf({truth, reason, params, sides, assumes}, ending, quorum) {
   const {nodes, need, of} = params;
-  if (reason === 'leader') return ending === 'yes' && !quorum.length ? ['leader'] : null;
+  if (reason === 'leader') return ending === 'yes' && !quorum.length ? ['leader', {isAssumed: Boolean(assumes)}] : null;
   if (reason === 'replaced' || reason === 'unsent') return [reason];
   if (isRace(sides)) return ofRace(sides, ending, quorum);
   if (truth === 'no') return [ending === 'open' ? 'unseen.open' : 'unseen'];

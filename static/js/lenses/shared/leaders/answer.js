@@ -79,7 +79,8 @@ function ofOpenEntry(kind, before, scene, entry) {
   const isStalled = kind.stalls && side.filter(id => nodes.includes(id)).length < counts.need;
   const isChallenged = side.some(id => kind.isLater(scene.state(id), entry));
   const write = {...entry, entry: nameOf(entry), nodes, node};
-  const found = survivalOf(scene, voters, write, leads && !isStalled && !isChallenged);
+  const isLed = leads && !isStalled && !isChallenged;
+  const found = survivalOf(scene, voters, write, isLed, holdersOf(kind.log, scene, entry));
   const isElecting = later.length > 0 && majorityIn(before, voters).isMajority; // votes that are cast may have decided
   return found.truth === 'either' && isElecting ? null : found;
 }
@@ -113,7 +114,13 @@ function withCandidate(kind, found, scene, [{node}, ...others]) {
   if (others.length || !kind.isSureToWin?.(scene, node)) return null;
   const has = found.params.nodes.includes(node);
   const params = {...found.params, node};
-  return {...found, params, truth: has ? 'yes' : 'no', reason: has ? 'winner-has' : 'winner-lacks'};
+  return {
+    ...found,
+    params,
+    truth: has ? 'yes' : 'no',
+    reason: has ? 'winner-has' : 'winner-lacks',
+    assumes: 'candidate',
+  };
 }
 
 /** A leader can be replaced before it has committed anything. The next majority then only confirms what an earlier one decided.

@@ -3,22 +3,27 @@
 import {inFlight} from '../conclusions/plain.js';
 import {given} from './cluster.js';
 
-/** Every such question has all three choices, or their number would tell the answer.
- * @param {{truth: string, reason: string, params: import('../../../types.js').Fields}} answer
- * @param {{unheard: string[], isRacing: boolean}} terms the question names them, because it has another answer without them
+/** @import {Survival} from '../conclusions/majorities.js' */
+
+/** Every such question has all three choices, or their number would tell the answer. It names who is unheard, and what it
+ * assumes about timing, because it has another answer without them.
+ * @param {Survival} answer @param {import('../scene.js').Scene} after the experiment's commands
  * @returns {import('./cluster.js').Prediction} */
-function askingOf({truth, reason, params}, terms) {
+export function survival({truth, reason, params, assumes}, after) {
   const isValue = 'value' in params;
-  const asked = {key: 'survives', params: {...params, ...terms, isValue}, choices: ['yes', 'no', 'either'], truth};
+  const isRacing = isValue && inFlight(after, 'Accept').length > 0 && inFlight(after, 'Prepare').length > 0;
+  const timing = {phrase: `predict.timing.${timingOf(assumes, isValue, isRacing)}`, params: {node: params.node}};
+  const terms = {unheard: after.unheard, isRacing, isValue, timing};
+  const asked = {key: 'survives', params: {...params, ...terms}, choices: ['yes', 'no', 'either'], truth};
   const where = isValue ? 'reaches' : reason === 'replaced' ? 'stale' : 'entry';
   const question = given({...asked, reason: `survives.${reason}`}, reason === 'unsent' ? 'unaccepted' : where, params);
   if (reason === 'replaced' || !params.node) return question;
   return given(question, reason.startsWith('winner') ? 'first' : isValue ? 'proposed' : 'led', params);
 }
 
-/** The question about the write that an experiment puts at stake.
- * @param {import('../conclusions/majorities.js').Survival} answer @param {import('../scene.js').Scene} after its commands */
-export function survival(answer, after) {
-  const isRacing = inFlight(after, 'Accept').length > 0 && inFlight(after, 'Prepare').length > 0;
-  return askingOf(answer, {unheard: after.unheard, isRacing: isRacing && 'value' in answer.params});
+/** @param {Survival['assumes']} assumes @param {boolean} isValue whether it is a value of Paxos, which has no leader
+ * @param {boolean} isRacing whether the question already says that the Accepts in flight arrive first */
+function timingOf(assumes, isValue, isRacing) {
+  if (!assumes || (assumes === 'copies' && isRacing)) return 'any';
+  return assumes === 'leader' && isValue ? 'proposer' : assumes;
 }
