@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from contextlib import redirect_stdout, suppress
 
-from app.rooms import wire
 from app.rooms.branch import Branch
 from app.rooms.tree import Tree
 from app.sim.commands import Command, OnMessage, SetSpeed, Timeout
@@ -75,12 +74,6 @@ def _landing_time(sim: Simulation, timers: Sequence[Timeout]) -> int:
         if names and event.kind == "deliver" and event.body[0] in orphans:
             due = event.time
     return due
-
-
-def check_undo(shown: Branch, at: wire.At) -> None:
-    """Raise Refused if going back to that moment would take back what somebody else has done."""
-    if at.branch != shown.id or at.seq < shown.undo_floor:
-        raise Refused("not-yours-to-undo")
 
 
 def is_disposable(tree: Tree, branch: Branch) -> bool:

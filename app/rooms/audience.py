@@ -11,14 +11,13 @@ from typing import Any
 from app.rooms import wire
 from app.rooms.actions import Actions, Left, author_of, count_shared
 from app.rooms.branch import Branch
-from app.rooms.copies import duplicate_copy, find_copy
+from app.rooms.copies import duplicate_copy, duplicate_left_copy, find_copy
 from app.rooms.record import Record
 from app.rooms.tree import PUBLIC_NAME
 from app.rooms.viewer import Send, Viewer
 from app.rooms.write_barrier import WriteBarrier
 from app.settings import Settings
 from app.sim.errors import Refused
-from app.sim.timeline import Timeline
 from app.texts import Lang
 
 PEOPLE_EVERY = 1.0  # seconds between two messages that say how many are here
@@ -76,6 +75,7 @@ class Audience:
         viewer = Viewer(f"v{next(self._numbers)}", lang, send, self.resync, self._barrier)
         viewer.proved, viewer.seat = trusted or hello.token is not None, seat
         viewer.page, viewer.drives = hello.page, self._may_drive(viewer)
+        viewer.described_services = hello.services
         viewer.author = author_of(hello.tab) or f"{self._instance}-{viewer.id}"
         if hello.page:  # or background work would begin before its `show`, and end with it
             viewer.background = False
@@ -92,7 +92,7 @@ class Audience:
         if hello.actions:
             viewer.actions = (branch.id, self.actions_of(viewer))
             more["actions"] = [it.describe() for it in viewer.actions[1]]
-        viewer.push(self._welcome(viewer, branch, missed is None, hello.services, more))
+        viewer.push(self._welcome(viewer, branch, missed is None, more))
         if missed is not None:
             viewer.push(missed)
         branch.watchers[viewer.id] = viewer
@@ -113,6 +113,10 @@ class Audience:
         """Disconnect everybody: they have to come again."""
         for viewer in list(self.viewers.values()):
             viewer.send_away()
+
+    def hasten_wills(self, author: str) -> None:
+        """Stop waiting for an author who has gone."""
+        self._wills = [(0.0 if viewer.author == author else at, viewer) for at, viewer in self._wills]
 
     def due_wills(self) -> list[Viewer]:
         """Return the viewers who have gone and whose last commands are due. A command is void while it is
@@ -140,11 +144,11 @@ class Audience:
         if originals and (copy is not None or not viewer.drives):
             new_tab = secrets.token_urlsafe(18)
             viewer.author = author_of(new_tab)
+        is_same_seat, limit = all(it.seat == viewer.seat for it in originals), self._settings.max_copies
         if copy is not None and any(it.private == copy.id for it in originals):
-            is_same_seat = all(it.seat == viewer.seat for it in originals)
-            copy = (
-                duplicate_copy(self._tree, copy, viewer, self._settings.max_copies) if is_same_seat else None
-            )
+            copy = duplicate_copy(self._tree, copy, viewer, limit) if is_same_seat else None
+        elif copy is None and new_tab and is_same_seat:
+            duplicate_left_copy(self._tree, originals[0].author, viewer, limit)
         if copy is not None:
             viewer.private, copy.owner = copy.id, copy.owner or viewer.author
         return copy or self._tree.current, new_tab
@@ -221,6 +225,7 @@ class Audience:
         if left is not None and not is_kept:
             self._tree.forget(left)
         self._tell_branches(viewer)
+        self._tell_config(viewer, branch)
         self._tell_actions(viewer)
         viewer.push(branch.transport_message())
         viewer.push(branch.snapshot_message())
@@ -235,6 +240,7 @@ class Audience:
             branch.watchers[viewer.id] = viewer
         self.tell_branches()
         for viewer in followers:
+            self._tell_config(viewer, branch)
             self._tell_actions(viewer)
         branch.show_transport()
         branch.show(branch.snapshot_message())
@@ -246,6 +252,7 @@ class Audience:
         branch = self.branch_shown_to(viewer)
         viewer.push(self._people_message(viewer))
         self._tell_branches(viewer)
+        self._tell_config(viewer, branch)
         self._tell_actions(viewer, whole=True)
         viewer.push(branch.transport_message())
         viewer.push(branch.snapshot_message())
@@ -262,6 +269,15 @@ class Audience:
     def _tell_branches(self, viewer: Viewer) -> None:
         branches = self._tree.describe(viewer.private)
         viewer.push(wire.message("branches", branches=branches, branch=self.branch_shown_to(viewer).id))
+
+    def _tell_config(self, viewer: Viewer, branch: Branch) -> None:
+        """Describe the room again if that branch has another configuration than the viewer knows."""
+        if viewer.config_text != branch.timeline.config.text and not viewer.is_behind:
+            viewer.push(wire.message("room", room=self._describe_room(viewer, branch)))
+
+    def _describe_room(self, viewer: Viewer, branch: Branch) -> dict[str, Any]:
+        viewer.config_text = branch.timeline.config.text
+        return self._record.describe(branch, viewer.drives, viewer.described_services)
 
     def tell_actions(self, branch: Branch, author: str) -> None:
         """Send what has changed in this author's actions to those who may read them."""
@@ -300,24 +316,22 @@ class Audience:
     def _describe_viewer(self, viewer: Viewer) -> dict[str, Any]:
         return {"id": viewer.id, "role": "driver" if viewer.drives else "viewer"}
 
-    def _begin_welcome(self, line: Timeline | None, drives: bool, services: tuple[str, ...]) -> str:
-        """Return a welcome with its large fields alone: the room, and the picture of a timeline."""
-        key = (line and (line, line.head, line.time), drives, services)
+    def _begin_welcome(self, viewer: Viewer, branch: Branch, with_view: bool) -> str:
+        """Return a welcome with its large fields alone: the room, and the picture of a branch."""
+        line = branch.timeline
+        viewer.config_text = line.config.text
+        moment = with_view and (line, line.head, line.time)
+        key = (moment, viewer.config_text, viewer.drives, viewer.described_services)
         if self._last_welcome is None or self._last_welcome[0] != key:
-            picture = (
-                {"view": line.view(), "recent": line.recent_events()}
-                if line
-                else {"view": None, "recent": []}
-            )
-            room = self._record.describe(drives, services)
-            self._last_welcome = key, wire.message("welcome", version=wire.VERSION, room=room, **picture)
+            view, recent = (line.view(), line.recent_events()) if with_view else (None, [])
+            room = self._describe_room(viewer, branch)
+            text = wire.message("welcome", version=wire.VERSION, room=room, view=view, recent=recent)
+            self._last_welcome = key, text
         return self._last_welcome[1]
 
-    def _welcome(
-        self, viewer: Viewer, branch: Branch, with_view: bool, services: tuple[str, ...], more: dict[str, Any]
-    ) -> str:
+    def _welcome(self, viewer: Viewer, branch: Branch, with_view: bool, more: dict[str, Any]) -> str:
         return wire.with_fields(
-            self._begin_welcome(branch.timeline if with_view else None, viewer.drives, services),
+            self._begin_welcome(viewer, branch, with_view),
             branches=self._tree.describe(viewer.private),
             branch=branch.id,
             oldest=branch.timeline.oldest_event,

@@ -33,6 +33,8 @@ class Control(NamedTuple):
     undo_floor: int
     last_action: tuple[str, int]
     arrangement: tuple[wire.Mark, ...] | None
+    config: str = ""
+    """The branch's configuration, if it is not the room's."""
 
 
 class Branch:
@@ -69,8 +71,6 @@ class Branch:
         """The tab that is on this copy, also while it has no connection."""
         self.left_by: str | None = None
         """The tab that has left this copy, and may still undo that."""
-        self.undone: str | None = None
-        """The branch that Undo has deleted for this one. A client without a `tab` may still ask for that."""
         self.arrangement: tuple[wire.Mark, ...] | None = None
         """What a driver has marked while time stands. It ends when time goes on."""
         self.undo_floor: int = min(parent.undo_floor, fork_seq) if parent else 0
@@ -136,7 +136,7 @@ class Branch:
 
     @control.setter
     def control(self, stored: Control) -> None:
-        self.owner, self.left_by, self.undo_floor, self._last_action, self.arrangement = stored
+        self.owner, self.left_by, self.undo_floor, self._last_action, self.arrangement, _ = stored
 
     def arrange(self, marks: tuple[wire.Mark, ...] | None) -> None:
         if marks is not None or self.arrangement is not None:
@@ -173,8 +173,9 @@ class Branch:
     def advance(self, wall_seconds: float, max_events: int, at_least: float = SLOWEST) -> list[Event]:
         """Virtual time goes on by what the wall clock did; what a busy tick could not do is not owed."""
         self.last_used, self.arrangement = time.monotonic(), None
-        if story := self._holding_story(wall_seconds):
-            return self.timeline.advance(story.time_after(self.timeline.time, wall_seconds), max_events)
+        self._end_story_if_over(wall_seconds)
+        if self.is_held and not self.has_outrun_story:
+            return self.timeline.advance(self.timeline.time, max_events)
         if self.tempo.count(wall_seconds):
             self.show_transport()
         usual, before = min(max(self.speed, at_least), REALTIME), self.timeline.time
@@ -190,25 +191,23 @@ class Branch:
             self.note_skipped(self.timeline.time - before, wall_seconds)
         return events
 
-    def _holding_story(self, wall_seconds: float) -> Story | None:
-        """Count the wall time of a tick, and return the story that holds the clock, if there is one."""
+    def _end_story_if_over(self, wall_seconds: float) -> None:
+        """Count the wall time of a tick, and end a story whose driver is gone, silent or no longer drives."""
         story = self.story
         if story is None:
-            return None
+            return
         teller = self.watchers.get(story.teller)
-        has_left = teller is None and not (story.holds and story.until is not None)
+        has_left = teller is None and not story.holds
         needs_controls = not (self.private or story.is_class or story.by_student)  # a class's lead goes on
         has_lost_controls = teller is not None and needs_controls and not teller.drives
         is_over = story.holds and story.has_expired(wall_seconds, self.watchers.values())
         if has_left or has_lost_controls or is_over:
             self.tell(None)
-        return story if self.is_held and not story.is_behind else None
 
     def outrun_story(self) -> None:
-        """Let the clock run on without the story, which goes on in the past. A page of an earlier release
-        reports no time, and cannot do that."""
+        """Let the clock run on without the story, which goes on in the past."""
         story = self.story
-        if story is None or not story.holds or story.until is None:
+        if story is None or not story.holds:
             self.tell(None)
         elif not story.is_behind:
             story.is_behind = True

@@ -7,11 +7,11 @@ from dataclasses import dataclass
 from typing import Any
 
 from app.rooms import wire
-from app.rooms.arrangement import check_undo, is_disposable
+from app.rooms.arrangement import is_disposable
 from app.rooms.audience import Audience
 from app.rooms.branch import Branch
 from app.rooms.clock import Clock
-from app.rooms.copies import make_way_for_copy
+from app.rooms.copies import make_way_for_copy, make_way_for_experiment
 from app.rooms.record import Record
 from app.rooms.tree import Tree
 from app.rooms.viewer import Viewer
@@ -35,7 +35,8 @@ class Branching:
     def undo(self, viewer: Viewer, at: wire.At, request: wire.Undo) -> dict[str, Any]:
         """Go back to a moment, where time stands. The branch that is left is deleted unless it is needed."""
         left = self.audience.branch_shown_to(viewer)
-        check_undo(left, at)
+        if at.seq < left.undo_floor:  # that would take back what somebody else has done
+            raise Refused("not-yours-to-undo")
         if request.careful and not left.private:
             self.must_keep_sessions(left, at.seq)
         is_classes = self.audience.class_driver is not None and not left.private
@@ -49,7 +50,6 @@ class Branching:
         branch.arrange(request.marks)
         done = self.enter(branch, viewer)  # pages take the new branch's past from its parent
         if frees:
-            branch.undone = left.id
             self.tree.remove(left)
             self.audience.tell_branches(viewer if left.private else None)
         return done
@@ -57,18 +57,14 @@ class Branching:
     def fork(self, at: wire.At, private: bool, viewer: Viewer | None) -> Branch:
         """Return a new branch that is not in the tree yet, so that a refusal later leaves nothing behind."""
         at = self.tree.locate(at)
-        left, own = self.tree.get(at.branch), viewer.private if viewer else None
-        is_return = bool(left and viewer and private and left.left_by == viewer.author)
-        parent = self.tree.visible(at.branch, at.branch if is_return else own)
+        parent = self.tree.visible(at.branch, viewer.private if viewer else None)
         if at.seq > parent.timeline.head:
             raise Refused("not-yet", seq=at.seq, head=parent.timeline.head)
         if private and viewer is not None:
             make_way_for_copy(self.tree, viewer, self.settings.max_copies)
         else:
             self.tree.make_way(parent)
-        branch = self.tree.fork(parent, at.seq, at.time, private)
-        parent.left_by = None
-        return branch
+        return self.tree.fork(parent, at.seq, at.time, private)
 
     def fork_for(self, viewer: Viewer, request: wire.Fork) -> dict[str, Any]:
         """Begin a branch for this viewer alone, or one that everybody is shown and that stands still."""
@@ -92,6 +88,23 @@ class Branching:
         else:
             self.make_current(branch)
         return {"branch": branch.id, "seq": branch.timeline.head}
+
+    def move_experiment(self, author: str) -> None:
+        """Move an author's actions and marks from the room's branch to a copy of it, because the room is
+        about to change without them. Their tab is shown the copy, now or when it comes back."""
+        room = self.tree.current
+        own = tuple(it for it in room.actions if it.author == author)
+        has_work = room.arrangement or any(it.left is None for it in own)
+        if not has_work or any(it.owner == author for it in self.tree):
+            return
+        make_way_for_experiment(self.tree, self.settings.max_copies)
+        copy = self.tree.fork(room, room.timeline.head, room.timeline.time, private=True)
+        copy.owner, copy.actions, copy.arrangement = author, own, room.arrangement
+        room.actions = tuple(it for it in room.actions if it.author != author or it.left)
+        self.tree.add(copy)
+        self.keep()
+        for viewer in [it for it in room.watchers.values() if it.author == author]:
+            self.audience.show(viewer, copy)
 
     def replace_current(self, branch: Branch) -> None:
         """Make a fork of the room's branch the room's, and delete the one that it came from."""

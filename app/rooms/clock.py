@@ -121,6 +121,6 @@ class Clock:
 
 def _is_far_ahead_of_class(branch: Branch) -> bool:
     story = branch.story
-    if story is None or not story.is_class or not story.is_behind or story.until is None:
+    if story is None or not story.is_class or not story.is_behind:
         return False
     return branch.timeline.time - story.until > MAX_LEAD_US

@@ -216,7 +216,7 @@ class Hub:
     async def _reopen(self, room: Room, database: Database) -> Room:
         """Open a permanent room as it was left. It begins anew if the database does not have it, has it
         with another seed, or has it untouched with another script or other options. One transaction then
-        replaces it."""
+        replaces it. Otherwise its branches keep their configuration, and fresh ones get today's."""
         found = await self._recover_room(room.id, database)
         if found is None or found.record.config.seed != room.config.seed:
             return self.open(room, None, database)
@@ -224,7 +224,10 @@ class Hub:
         is_outdated = (stored.script, stored.options) != (room.config.script, room.config.options)
         if is_outdated and found.stored_branches is not None and await is_untouched(database, room.id):
             return self.open(room, None, database)
-        record = replace(found.record, title=room.record.title, token_hash=room.record.token_hash)
+        config = room.config if _machines_of(room.config) == _machines_of(stored) else stored
+        record = replace(
+            found.record, title=room.record.title, token_hash=room.record.token_hash, config=config
+        )
         again = Room(record, self.settings, self.metrics, room.token, room.permanent)
         return self.open(again, found.stored_branches, database)
 
@@ -411,3 +414,8 @@ class Hub:
         return time.monotonic() - room.record.last_used > self.settings.idle_minutes * 60 and self._may_sleep(
             room
         )
+
+
+def _machines_of(config: ClusterConfig) -> object:
+    """Return what all branches of one room have in common."""
+    return config.services, config.nodes, config.clients

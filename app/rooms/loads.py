@@ -90,7 +90,7 @@ class Loads:
                 self._continue(branch)
 
     def _has_begun(self, branch: Branch) -> bool:
-        return branch.timeline.sim.next_step == len(self._config.script)
+        return branch.timeline.sim.next_step == len(branch.timeline.config.script)
 
     def _quieten(self, branch: Branch) -> None:
         """Stop the loads. In a new room, the script's own requests pass at once."""

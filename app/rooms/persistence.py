@@ -200,7 +200,7 @@ class Persistence:
             seq, moment, kept.promised = line.head, line.time, 0
         row = (
             *(self.record.id, branch.id, branch.parent, branch.fork_seq, branch.fork_time, branch.private),
-            *(branch.playing, branch.speed, 0 in kept.bases, kept.origin, encode(branch.control).decode()),
+            *(branch.playing, branch.speed, 0 in kept.bases, kept.origin, self._control_of(branch)),
             *(seq, moment),
         )
         if row != kept.row:
@@ -209,6 +209,11 @@ class Persistence:
             else:
                 self._write_behind_barrier(BRANCH, *row)
             kept.row = row
+
+    def _control_of(self, branch: Branch) -> str:
+        *control, _ = branch.control
+        own = branch.timeline.config.text
+        return encode(control if own == self.record.config.text else [*control, own]).decode()
 
     def _begin_at_keyframe(self, branch: Branch, kept: StoredBranch) -> None:
         """Store another keyframe, and delete what came before the last but one."""

@@ -174,6 +174,8 @@ class _Branches:
     """Every branch was computed from as far back as it is written down."""
     keyframes: dict[str, Keyframes] = field(default_factory=dict)
     lacking: dict[str, Keyframes] = field(default_factory=dict)
+    other_configs: dict[str, ClusterConfig] = field(default_factory=dict)
+    """Those of branches from before an upgrade, by their text."""
 
     def restore(self) -> tuple[Tree, dict[str, StoredBranch]]:
         self._sort_keyframes()
@@ -192,6 +194,8 @@ class _Branches:
         id, parent, fork_seq, fork_time, private, playing, speed, whole, origin, seq, time, control = row
         commands = self.room.commands.get(id, [])
         bases = [0] * whole + [base for base, _ in self.keyframes.get(id, [])]
+        config = self._config_in(control)
+        made = {name: it for name, it in made.items() if it.timeline.config is config}
         above = made.get(parent)
         begun = bases[0] if bases else origin
         forked = above if above and begun <= fork_seq and _remembers(above, fork_seq) else None
@@ -199,7 +203,7 @@ class _Branches:
         if forked is None and whole:
             forked, common = _longest_common_past(list(made.values())[-NEIGHBOURS:], commands, seq)
             fork = (common, None)
-        beginnings = self._beginnings(id, whole, forked, fork, None if origin else commands)
+        beginnings = self._beginnings(id, config, whole, forked, fork, None if origin else commands)
         line = self._line(id, beginnings, commands, (seq, time))
         branch = Branch(id, line, fork_seq=fork_seq, fork_time=fork_time, private=bool(private))
         branch.parent, branch.playing, branch.speed = parent, bool(playing), speed
@@ -208,6 +212,12 @@ class _Branches:
         stored = StoredBranch(bases, told, len(since), weight_of(since), origin, weight_of(commands))
         self._restore_actions(branch, stored, control)
         return branch, stored
+
+    def _config_in(self, control: str | None) -> ClusterConfig:
+        text = decode(control, type=Control).config if control else ""
+        if text and text not in self.other_configs:
+            self.other_configs[text] = read_journal_config(json.loads(text))
+        return self.other_configs.get(text, self.config)
 
     def _restore_actions(self, branch: Branch, stored: StoredBranch, control: str | None) -> None:
         """Earlier formats have stored no authors, so the commands of their branches cannot be undone."""
@@ -276,6 +286,7 @@ class _Branches:
     def _beginnings(
         self,
         id: str,
+        config: ClusterConfig,
         whole: int,
         forked: Branch | None,
         fork: tuple[int, int | None],
@@ -286,19 +297,21 @@ class _Branches:
         if forked is not None:
             yield lambda: forked.timeline.fork(*fork)
         if whole:
-            yield lambda: Timeline(self.config, self.settings.max_events)
+            yield lambda: Timeline(config, self.settings.max_events)
         for _, data in self.keyframes.get(id, []):
-            yield partial(self._forked_from, data, journal)
+            yield partial(self._forked_from, config, data, journal)
         if self.lacking.get(id):
             if journal is not None and not whole:
-                yield lambda: Timeline(self.config, self.settings.max_events)
+                yield lambda: Timeline(config, self.settings.max_events)
             for _, data in self.lacking[id]:
-                yield partial(self._forked_from, data, journal, lacking=True)
+                yield partial(self._forked_from, config, data, journal, lacking=True)
 
-    def _forked_from(self, keyframe: bytes, journal: Journal | None, lacking: bool = False) -> Timeline:
-        sim = thaw(self.config, keyframe, lacking)
+    def _forked_from(
+        self, config: ClusterConfig, keyframe: bytes, journal: Journal | None, lacking: bool = False
+    ) -> Timeline:
+        sim = thaw(config, keyframe, lacking)
         before = None if journal is None else [entry for entry in journal if entry[0] < sim.seq]
-        return Timeline.begin_at(self.config, sim, self.settings.max_events, before, excerpts_in(keyframe))
+        return Timeline.begin_at(config, sim, self.settings.max_events, before, excerpts_in(keyframe))
 
 
 def _remembers(branch: Branch, seq: int) -> bool:

@@ -1,8 +1,8 @@
-"""Repairs the room that is there for everybody, once whoever broke something in it has gone.
+"""Repairs the room that is there for everybody, once others need it and whoever broke it has gone.
 
 An operator would do the same, one thing after the other. The commands are ordinary ones, so they stand in the
 journal, and whoever looks sees them. Data and sessions stay. Dead clients that had joined leave,
-and patient ones try again.
+and patient ones try again. Before the first repair, each driver's experiment moves to that driver's own copy.
 """
 
 from __future__ import annotations
@@ -10,9 +10,8 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 
-from app.rooms.audience import Audience
+from app.rooms.branching import Branching
 from app.rooms.countdowns import patient_waits
-from app.rooms.record import Record
 from app.rooms.viewer import Viewer
 from app.sim.build import build_link
 from app.sim.cluster import Cluster
@@ -24,41 +23,46 @@ from app.sim.process import CRASHED, PAUSED, UP, Machine
 from protocols.zookeeper.client_state import ClientState
 
 GONE = 15.0
-"""Seconds on the wall after which somebody who has left does not just load the page again."""
+"""Wall seconds for which a visitor waits for a driver who has left, and who may just load the page again."""
 FORGOTTEN = 600.0
-"""So many after the last command, nobody waits for what comes of it, though a page may still be open."""
+"""Wall seconds after which an experiment counts as given up: since its driver has left, or, if a visitor is
+waiting, since the last command."""
 BETWEEN = 2.0
-"""So many between two repairs, so that people can follow them."""
+"""Wall seconds between two repairs, so that people can follow them."""
+MAX_AT_ONCE = 200
+"""The limit of repairs that a newcomer waits for."""
 
 
 class Repairs:
-    """The repair of faults that visitors have left in a room. `execute` gives a command on its branch."""
+    """The repair of faults that drivers have left in a room. `execute` gives a command on its branch."""
 
-    def __init__(self, record: Record, audience: Audience, execute: Callable[[Command], None]) -> None:
+    def __init__(self, branching: Branching, execute: Callable[[Command], None]) -> None:
+        record = branching.record
         self._config, self._tree = record.config, record.tree
         self._usual_link = build_link(record.config, "", "")
-        self._audience = audience
+        self._branching, self._audience = branching, branching.audience
         self._execute = execute
         self._acted = {record.tree.current.last_author}
-        """The authors who have given commands."""
+        """The authors who have given commands since the last repair."""
         self._is_reloaded = True
         """Whether nobody has acted since the room was loaded."""
-        self._quiet = 0.0
-        """Seconds since somebody acted, or since the last of those was here."""
+        self._absent_seconds = 0.0
+        """Since somebody acted, or since the last of those was here."""
         self._seconds_since_command = 0.0
-        """Seconds since the last command."""
+        self._seconds_to_next: float | None = None
+        """Until the next repair, once repairing has begun."""
 
     def note(self, viewer: Viewer | None) -> None:
         """Remember that somebody acts, if that is known: what they do is theirs as long as they are here."""
-        self._quiet = self._seconds_since_command = 0.0
-        self._is_reloaded = False
+        self._absent_seconds = self._seconds_since_command = 0.0
+        self._is_reloaded, self._seconds_to_next = False, None
         if viewer is not None:
             self._acted.add(viewer.author)
 
     def give_up(self, viewer: Viewer) -> None:
         """Begin to repair at once what only this viewer has broken: they have started over."""
         if self._present_actors() == {viewer.author}:
-            self._quiet = GONE
+            self._seconds_to_next = 0.0
         self._acted.discard(viewer.author)
 
     def _present_actors(self) -> set[str]:
@@ -78,15 +82,36 @@ class Repairs:
     def tick(self, wall_seconds: float) -> bool:
         """Advance the time, and repair one thing if it is due. Return whether that was done."""
         self._seconds_since_command += wall_seconds
-        if self._seconds_since_command < FORGOTTEN and self._present_actors():
-            self._quiet = 0.0
+        self._absent_seconds = 0.0 if self._present_actors() else self._absent_seconds + wall_seconds
+        if self._seconds_to_next is not None:
+            self._seconds_to_next -= wall_seconds
+        has_visitor = any(not it.drives for it in self._tree.current.watchers.values())
+        is_time = (
+            self._is_abandoned(has_visitor) if self._seconds_to_next is None else self._seconds_to_next <= 0
+        )
+        if not is_time or self._is_story_watched():
             return False
-        self._quiet += wall_seconds
-        if self._quiet < GONE or not self.is_due or self._is_story_watched():
+        if not self.is_due:
+            self._seconds_to_next = None
             return False
-        self._quiet = GONE - BETWEEN
         self._repair()
         return True
+
+    def prepare_for_visitor(self) -> bool:
+        """Repair an abandoned room at once, so that a visitor who is about to come finds it healthy. Return
+        whether that was done."""
+        if self._tree.current.watchers or not self._is_abandoned(has_visitor=True) or not self.is_due:
+            return False
+        for _ in range(MAX_AT_ONCE):
+            if self.is_due:
+                self._repair()
+        return True
+
+    def _is_abandoned(self, has_visitor: bool) -> bool:
+        """Return whether the room's faults have to go. Drivers can repair them, and visitors cannot."""
+        if has_visitor:
+            return self._absent_seconds >= GONE or self._seconds_since_command >= FORGOTTEN
+        return self._absent_seconds >= FORGOTTEN
 
     def _is_story_watched(self) -> bool:
         """Return whether a repair would end a story before its result, while somebody is looking."""
@@ -95,6 +120,11 @@ class Repairs:
 
     def _repair(self) -> None:
         branch = self._tree.current
+        for author in sorted(self._acted - {""}):
+            self._branching.move_experiment(author)
+            self._audience.hasten_wills(author)
+        self._acted.clear()
+        self._seconds_to_next = BETWEEN
         if not branch.playing:
             branch.playing = True
             branch.set_speed(self._config.speed)

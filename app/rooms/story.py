@@ -32,8 +32,6 @@ MOST_EVENTS_AHEAD = 15_000
 """The limit for any span, and for one message that advances a branch."""
 MAX_SKIP_US = 1_000_000
 """How far a branch skips to the moment that a command waits for."""
-PLANNING_SECONDS = 10.0
-"""How long the clock waits for the first beat after a command that has asked for no look-ahead."""
 ABSENCE_SECONDS = 19.0
 """How long other viewers wait for a driver from whom nothing comes, except in a class."""
 
@@ -50,15 +48,14 @@ class Disconnect:
 class Story:
     teller: str
     """The id of the viewer who holds the clock."""
+    until: int
+    """The virtual time on the driver's screen, which the branch follows."""
     steps: tuple[wire.Step, ...] = ()
     """The beats that have been shown so far."""
     count: int = 0
-    seconds_left: float = PLANNING_SECONDS
-    """At 0 it no longer holds the clock, and only its last sentence stays. It counts down only without
-    `until`."""
-    until: int | None = None
-    """The virtual time on the driver's screen, which the branch follows. Such a story outlasts its driver's
-    connection. Pages of earlier releases send none: the branch then runs along the last beat by itself."""
+    holds: bool = True
+    """Whether it holds the clock, also while its driver has no connection. Afterwards only its last sentence
+    stays."""
     position: int | None = None
     """The index of the beat on the driver's screen."""
     origin: wire.Origin | None = None
@@ -73,38 +70,17 @@ class Story:
     """Whether it is told in the branch's past, because the branch cannot wait. It then holds the followers'
     pictures at `until`, but not the clock."""
 
-    @property
-    def holds(self) -> bool:
-        return self.seconds_left > 0
-
     def has_expired(self, wall_seconds: float, viewers: Collection[Viewer]) -> bool:
         """Count the wall time of a tick. Return whether the story may hold the clock no longer."""
         if any(viewer.id != self.teller for viewer in viewers) and not self.is_class:
             self.awaited_seconds += wall_seconds
-        if self.until is None:
-            self.seconds_left -= wall_seconds
-        return self.seconds_left <= 0 or self.awaited_seconds > ABSENCE_SECONDS
+        return self.awaited_seconds > ABSENCE_SECONDS
 
     def is_outdated_by(self, events: list[Event]) -> bool:
         """Return whether the last sentence of a story that has ended may be false after these events. It
         outlasts what remains of its own action, such as late replies, but not another election."""
-        services = self.steps[-1].beats if self.steps and self.until is not None and not self.holds else ()
+        services = self.steps[-1].beats if self.steps and not self.holds else ()
         return any(election_marks(event) for event in events if event.service in services)
-
-    def time_after(self, now: int, wall_seconds: float) -> int:
-        """Return the virtual time that the present step reaches from `now` in this much wall time."""
-        if self.until is not None or not self.steps:
-            return now
-        step = self.steps[-1]
-        time = max(now, step.start)
-        for end, speed in step.legs:
-            if time < end:
-                reach = min(end, time + max(1, round(wall_seconds * speed * 1e6)))
-                wall_seconds -= (reach - time) / speed / 1e6
-                time = reach
-                if reach < end:
-                    break
-        return time
 
     def describe(self) -> dict[str, Any]:
         story = {"teller": self.teller, "steps": self.steps, "count": self.count, "holds": self.holds}
@@ -132,14 +108,22 @@ def _future_of(line: Timeline, span: int, until_calm: bool = False) -> tuple[Sim
 def time_of_sending(line: Timeline, wanted: wire.Sending) -> int:
     """Return when these messages will have been sent. Raise Refused unless that is soon."""
     future, _ = _future_of(line, MAX_SKIP_US)
-    events: Iterable[Event] = (e for e in future.take() if e.service == wanted.service)
+    coming = future.take()
+    own, other = (_times_of_sending(coming, it, wanted, line) for it in (wanted.service, wanted.beside))
+    if wanted.count >= len(own):
+        raise Refused("not-sent", name=wanted.message)
+    return max(times[wanted.count] for times in (own, other) if wanted.count < len(times))
+
+
+def _times_of_sending(coming: list[Event], service: str, wanted: wire.Sending, line: Timeline) -> list[int]:
+    """Return when a service has sent no such message yet, when one, when two, and so on."""
+    events: Iterable[Event] = (e for e in coming if e.service == service)
     if wanted.rule:
         events = dropwhile(lambda e: all(rule != wanted.rule for rule, _ in e.why), events)
-    sends = (e for e in events if e.kind == "send")
-    times = [line.time, *(e.time for e in sends if Sent(*e.body).type == wanted.message)]
-    if wanted.count >= len(times):
-        raise Refused("not-sent", name=wanted.message)
-    return times[wanted.count]
+    sends = ((e.time, Sent(*e.body)) for e in events if e.kind == "send" and wanted.sender in ("", e.node))
+    if wanted.message == "*":
+        return [line.time, *(time for time, sent in sends if sent.dst in line.config.nodes)]
+    return [line.time, *(time for time, sent in sends if sent.type == wanted.message)]
 
 
 def look_ahead(

@@ -49,21 +49,27 @@ class StoryControl:
             raise Refused("no-look-ahead")
         self._follow(branch, time_of_sending(branch.timeline, wanted))
 
-    def hold(self, viewer: Viewer, horizon: wire.Horizon | None, events: tuple[int, int]) -> dict[str, Any]:
+    def hold(self, viewer: Viewer, horizon: wire.Horizon, events: tuple[int, int]) -> dict[str, Any]:
         """Begin the story of the viewer who has just acted. Return the fields that its command's answer
         gains."""
         branch = self._audience.branch_shown_to(viewer)
-        line, may_tell = branch.timeline, self._may_tell(viewer, branch)
-        is_behind = not self._clock.may_be_held(branch)
-        if horizon is None or not may_tell:
-            branch.tell(Story(viewer.id) if may_tell and not is_behind else None)
+        if not self._may_tell(viewer, branch):
+            branch.tell(None)
             return {}
+        line, is_behind = branch.timeline, not self._clock.may_be_held(branch)
         future = None if is_behind else self._future(branch, horizon)
         end, settled = (future["now"], future["settled"]) if future else (line.time, 0)
         origin = wire.Origin(events[0] - 1, line.time, end, (events,), line.head, settled)
         is_class = self._leads_class(viewer)
-        branch.tell(Story(viewer.id, until=line.time, origin=origin, is_class=is_class, is_behind=is_behind))
+        branch.tell(Story(viewer.id, line.time, origin=origin, is_class=is_class, is_behind=is_behind))
         return {"ahead": future} if future else {}
+
+    def cancel_unbegun(self, viewer: Viewer) -> None:
+        """Let go of the clock if the viewer's press has taken it, and was then refused halfway."""
+        branch = self._audience.branch_shown_to(viewer)
+        story = branch.story
+        if story is not None and story.teller == viewer.id and story.origin is None and not story.steps:
+            branch.tell(None)
 
     def check(self, horizon: wire.Horizon | wire.Ahead) -> None:
         """Raise Refused if a look-ahead names a service that the room does not run."""
@@ -91,23 +97,23 @@ class StoryControl:
             raise Refused("bad-message", detail=f"a story has at most {MOST_STORY_BYTES} bytes")
         if request.position is not None and request.position >= len(request.steps):
             raise Refused("bad-message", detail="position must be the index of a step")
-        if request.until is not None:
-            self._follow(branch, request.until)  # followers get the events before the sentence about them
+        self._follow(branch, request.until)  # followers get the events before the sentence about them
         if not request.keep:
             branch.tell(self._story_of(viewer, request, is_behind))
         return {}
 
     def _story_of(self, viewer: Viewer, request: wire.Tell, is_behind: bool) -> Story | None:
-        if not request.steps and request.seconds <= 0:
+        holds = request.seconds > 0
+        if not request.steps and not holds:
             return None
         return Story(
-            viewer.id, request.steps, request.count, request.seconds, request.until, request.position,
-            request.origin, self._leads_class(viewer), by_student=self._is_driving_student(viewer),
-            is_behind=is_behind and request.seconds > 0,
+            viewer.id, request.until, request.steps, request.count, holds, request.position, request.origin,
+            self._leads_class(viewer), by_student=self._is_driving_student(viewer),
+            is_behind=is_behind and holds,
         )  # fmt: skip
 
     def _follow(self, branch: Branch, time: int) -> None:
-        if branch.story is not None and branch.story.until is not None:
+        if branch.story is not None:
             branch.story.until, branch.story.awaited_seconds = time, 0.0
         self._clock.run_to(branch, min(time, branch.timeline.time + wire.MAX_SPAN_US), MOST_EVENTS_AHEAD)
 

@@ -36,6 +36,10 @@ class Viewer:
         """Whose its commands and copies are."""
         self.actions: tuple[str, Actions] | None = None
         """The branch and the actions that it was last sent. None if it has not asked for them."""
+        self.described_services: tuple[str, ...] = ()
+        """Those that it wants described; all if it has named none."""
+        self.config_text = ""
+        """The configuration that it was last sent."""
         self.page = ""
         """The secret from its `hello`."""
         self.drives = False

@@ -64,9 +64,14 @@ class Sending(msgspec.Struct, forbid_unknown_fields=True):
 
     service: Name
     message: Name
+    """The type, or `*` for any message to a server."""
     count: Count
     rule: Name | None = None
     """If given, the count begins when the service applies this rule."""
+    sender: Name = ""
+    """If given, only this node's messages count."""
+    beside: Name = ""
+    """Another service that is waited for too, if it gets as far."""
 
 
 class Mark(msgspec.Struct, forbid_unknown_fields=True):
@@ -101,7 +106,7 @@ class Command(msgspec.Struct, tag="command", forbid_unknown_fields=True):
     seen: At | None = None
     """The moment on the sender's screen. A room that follows the sender's story advances to it first."""
     ahead: Horizon | None = None
-    """With `hold`: the look-ahead that the answer is to carry."""
+    """The look-ahead that the answer is to carry. `hold` needs one."""
     after: Sending | None = None
     """The branch skips to that moment first."""
     careful: bool = False
@@ -112,6 +117,10 @@ class Command(msgspec.Struct, tag="command", forbid_unknown_fields=True):
     before: Commands = ()
     """Commands of the same press that come first. `at` and `seen` are theirs, and `after` follows them."""
 
+    def __post_init__(self) -> None:
+        if self.hold and self.ahead is None:
+            raise ValueError("hold needs ahead")
+
 
 class Arrange(msgspec.Struct, tag="arrange", forbid_unknown_fields=True):
     id: Id
@@ -121,12 +130,11 @@ class Arrange(msgspec.Struct, tag="arrange", forbid_unknown_fields=True):
 
 class Undo(msgspec.Struct, tag="undo", forbid_unknown_fields=True):
     id: Id
-    at: At | None = None
+    action: Name
+    """The id of the sender's last action."""
     marks: Marks = ()
     careful: bool = False
     """As in a command."""
-    action: Name = ""
-    """In place of `at`: the id of the sender's last action."""
 
 
 class Transport(msgspec.Struct, tag="transport", forbid_unknown_fields=True):
@@ -147,14 +155,12 @@ class Fork(msgspec.Struct, tag="fork", forbid_unknown_fields=True):
     id: Id
     at: At | None = None
     private: bool = True
-    young: bool = False
-    """Ignored. Pages of 1.2.0 send it."""
 
 
 class Return(msgspec.Struct, tag="return", forbid_unknown_fields=True):
     id: Id
     keep: bool = False
-    """Whether the copy waits, as after a lost connection, so that this tab can fork it again."""
+    """Whether the copy waits, as after a lost connection, so that Undo can return to it."""
     action: Press | None = None
 
 
@@ -251,7 +257,7 @@ class Step(msgspec.Struct, forbid_unknown_fields=True):
     legs: Annotated[
         tuple[tuple[Count, Annotated[float, msgspec.Meta(ge=1e-6, le=100)]], ...], msgspec.Meta(max_length=32)
     ]
-    """From `start` on: up to which virtual time the branch runs at which speed."""
+    """From `start` on: up to which virtual time the picture runs at which speed."""
     beats: Annotated[dict[Name, Beat], msgspec.Meta(max_length=2)]
     """By service."""
 
@@ -296,8 +302,8 @@ class Tell(msgspec.Struct, tag="tell", forbid_unknown_fields=True):
     after: Count
     """The event from which the sender has looked ahead."""
     seconds: Annotated[float, msgspec.Meta(ge=0, le=600)]
-    """For how long the sender holds the clock, unless there is an `until`. With 0 it lets go."""
-    until: Count | None = None
+    """With 0 the sender lets go of the clock, and with more it holds it."""
+    until: Count
     """The virtual time on the sender's screen. The branch advances to it, and no further."""
     position: Annotated[int, msgspec.Meta(ge=0, le=24)] | None = None
     """The index of the step on the sender's screen; without it, the last."""

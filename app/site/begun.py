@@ -54,7 +54,7 @@ async def _make_room(app: FastAPI, what: dict[str, Any]) -> Room:
 def _as_page_data(room: Room, what: dict[str, Any] | None, run: str) -> bytes:
     """Return the data of a page with this room. `make` is what the program is asked for; the live room is
     there anyway. `news` has the numbers of the events that are not routine."""
-    described = room.record.describe(mine=True)
+    described = room.record.describe(room.tree.current, mine=True)
     speed = room.tree.current.transport()["speed"]
     line = room.tree.current.timeline
     news = [event.seq for event in line.events(1, line.head) if is_news(event, [event.service])]

@@ -46,6 +46,5 @@ def run_for_link(record: Record) -> bytes:
     line.advance(LONGEST, max(1, MOST_SENT - line.head))  # also where it has only just begun
     events = line.events(1, MOST_SENT)
     run = {"view": origin_view(record.config), "events": events, "now": events[-1].time if events else 0}
-    return encode(
-        {"room": record.describe(mine=True), "speed": line.base_speed, "run": run, "commands": now.journal}
-    )
+    room = record.describe(record.tree.current, mine=True)
+    return encode({"room": room, "speed": line.base_speed, "run": run, "commands": now.journal})

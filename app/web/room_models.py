@@ -40,6 +40,7 @@ class RoomStory(Answer):
     steps: list[dict[str, Any]]
     count: int
     holds: bool
+    until: int
 
 
 class RoomTransport(Answer):

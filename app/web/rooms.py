@@ -172,7 +172,7 @@ def check_length(seq: int, hub: Hub) -> None:
 async def describe_room(room: ARoom) -> Response:
     """Describe a room: its cluster, its branches, its people, and how fast its virtual time passes."""
     shown = room.tree.current
-    described = room.record.describe(mine=False) | {
+    described = room.record.describe(shown, mine=False) | {
         "branches": room.tree.describe(None),
         "branch": shown.id,
         "transport": shown.transport(),

@@ -95,3 +95,13 @@ test('a page whose hello came too late tries again; one that asks for what is no
   line.fail({code: 'unknown-room'});
   assert.equal(line.state, 'failed');
 });
+
+test('a page whose hello an older server cannot read says it again', t => {
+  t.mock.timers.enable({apis: ['setTimeout']});
+  const line = to('far');
+  const open = t.mock.method(line, 'open', () => {});
+  line.receive({type: 'error', code: 'bad-message'});
+  line.onLost();
+  t.mock.timers.tick(1000);
+  assert.deepEqual([line.state, open.mock.callCount()], ['connecting', 1]);
+});

@@ -3,7 +3,7 @@
 import pytest
 
 from app.rooms.hub import Hub
-from app.rooms.repairs import BETWEEN, GONE
+from app.rooms.repairs import BETWEEN, FORGOTTEN
 from app.server.live_room import make_live
 from app.settings import Settings
 from app.sim.config import read_config
@@ -69,6 +69,6 @@ def test_the_live_room_lets_a_client_that_a_visitor_has_left_try_again():
     for text in ("crash n1", "request c1 transfer 5 on 2pc"):
         room.command(text, None)
     line.advance(line.time + 100_000)
-    for seconds in (GONE, BETWEEN, BETWEEN):
+    for seconds in (FORGOTTEN, BETWEEN, BETWEEN):
         room.repairs.tick(seconds)
     assert [text for *_, text in line.journal][-2:] == ["restart n1", "timeout c1 retry on client-2pc"]

@@ -35,6 +35,7 @@ BEAT = {
     "message": 0, "board": False, "timers": True,
     "slots": {"label": "votes", "node": "n2", "need": 2, "names": [["n2", 1]]},
 }  # fmt: skip
+HOLD = {"hold": True, "ahead": {"services": [], "span": 0}}
 
 
 @pytest.fixture(scope="module")
@@ -55,7 +56,7 @@ def tell(page: Member, service: str, seconds: float = 600) -> None:
     """Look ahead and tell one step, as a driver's page does."""
     future = ask(page, "ahead", services=[service], span=100_000)
     step = {"start": future["now"], "legs": [[future["now"], 0.01]], "beats": {service: BEAT}}
-    ask(page, "tell", steps=[step], count=1, after=future["seq"], seconds=seconds)
+    ask(page, "tell", steps=[step], count=1, after=future["seq"], seconds=seconds, until=0)
 
 
 def run_on(served: Served, room: str, span_us: int) -> None:
@@ -69,7 +70,7 @@ def run_on(served: Served, room: str, span_us: int) -> None:
 def test_a_story_that_is_planned_told_and_read(served: Served) -> None:
     made = served.make(protocol="zookeeper")
     with served.enter(made["id"], token=made["token"]) as page:
-        ask(page, "command", text="crash n1", hold=True)
+        ask(page, "command", text="crash n1", **HOLD)
         read_room(served, made["id"])
         for seconds in (600, 0):
             tell(page, "zookeeper", seconds)
@@ -102,7 +103,7 @@ def test_a_room_that_is_paused_rewound_and_started_over(served: Served) -> None:
         seq = ask(page, "command", text="partition n1 | n2 n3")["seq"]
         ask(page, "experiment", events=[seq, seq])
         assert read_room(served, room)["transport"]["experiment"] == [seq, seq]
-        ask(page, "command", text="crash n2", at=past, hold=True)
+        ask(page, "command", text="crash n2", at=past, **HOLD)
         tell(page, "zookeeper")
         assert read_room(served, room, ask(viewer, "fork", at=past)["branch"])["branch"] == "b2"
         ask(page, "start-over")
@@ -129,7 +130,7 @@ def test_a_room_whose_history_is_trimmed() -> None:
 
 def test_the_live_room(served: Served) -> None:
     with served.enter(token=LIVE_TOKEN) as page:
-        ask(page, "command", text="crash n2", hold=True)
+        ask(page, "command", text="crash n2", **HOLD)
         tell(page, "raft")
         assert read_room(served, "live")["transport"]["story"]["steps"]
 
@@ -158,7 +159,7 @@ def test_a_round_before_and_after_its_first_move(served: Served, name: str) -> N
     values = {"name": name, "step": step, "room": made["id"], "branch": "b1"}
     service = next(iter(read_room(served, made["id"])["services"]))
     with served.enter(made["id"], token=made["token"]) as page:
-        ask(page, "command", text="crash n1", hold=True)
+        ask(page, "command", text="crash n1", **HOLD)
         tell(page, service)
         read_room(served, made["id"])
         assert read(served.http, "/api/lessons/{name}/steps/{step}/verdict", values).is_success
@@ -193,7 +194,7 @@ def test_rooms_and_a_class_after_a_restart(tmp_path: Path) -> None:
     with serving(database=str(tmp_path / "db")) as first:
         made, held = first.make(protocol="zookeeper", time=400_000), Class(first)
         with first.enter(made["id"], token=made["token"]) as page:
-            ask(page, "command", text="crash n2", at={"branch": "b1", "seq": 20, "time": 0}, hold=True)
+            ask(page, "command", text="crash n2", at={"branch": "b1", "seq": 20, "time": 0}, **HOLD)
             tell(page, "zookeeper")
         held.student()
     with serving(database=str(tmp_path / "db")) as second:

@@ -7,10 +7,14 @@ from functools import partial
 
 import pytest
 
+from app.rooms.hub import Hub
+from app.server.live_room import make_live
+from app.settings import Settings
 from app.sim.grammar import parse
 from tests.released.stored import HERE, serving_sample
 from tests.released.test_programs import lost
 from tests.rooms.test_actions import Page
+from tests.serving import LIVE_TOKEN, serving
 from tests.zookeeper.live import eventually
 
 
@@ -81,3 +85,25 @@ def test_a_key_gets_another_n_on_the_stored_cluster(served):
         ]
 
     assert ("score", 5, 4) in [(it["key"], it["of"], it["need"]) for it in served.inside(write)]
+
+
+@pytest.mark.parametrize("sample", ["live-2aa89f96", "live-1.3.0"])
+@pytest.mark.parametrize("who", ["driver", "visitor"])
+def test_start_over_gives_todays_room_and_the_old_branches_stay(sample, stored, tmp_path, who):
+    today = make_live(Hub(Settings())).config
+    with serving_sample(sample, tmp_path, datetime(2027, 1, 2, 20, tzinfo=UTC)) as served:
+        resume = {"branch": stored["current"], "seq": 0}  # a newcomer would renew that branch
+        with served.enter(token=LIVE_TOKEN if who == "driver" else None, resume=resume) as page:
+            fresh = page.ask("start-over", everybody=who == "driver")["branch"]
+            page.ask("command", text="crash n1")
+            before, after = (it["room"]["services"]["client"]["options"] for it in page.seen if "room" in it)
+            assert (bool(before.get("patient")), bool(after.get("patient"))) == (False, True)
+        line = served.hub.rooms["live"].tree.get(fresh).timeline
+        head, digest = served.inside(lambda: (line.head, line.hash()))
+        database = served.hub.settings.database
+    with serving(database=database) as again:
+        tree = again.hub.rooms["live"].tree
+        assert tree.get(fresh).timeline.config.script == today.script
+        assert tree.get(fresh).timeline.config.options == today.options
+        for name, was in (stored["branches"] | {fresh: {"head": head, "hash": digest}}).items():
+            assert again.inside(partial(tree.get(name).timeline.fork, was["head"])).hash() == was["hash"]

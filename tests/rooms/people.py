@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+from itertools import count
 from typing import Any
 
 from app.rooms import wire
@@ -14,6 +15,7 @@ from app.sim.config import ClusterConfig
 from app.sim.timeline import Timeline
 
 TOKEN = "the-driver-token"
+_numbers = count(1)
 
 
 def make_room(config: ClusterConfig | None = None, **settings: Any) -> Room:
@@ -51,6 +53,12 @@ class Person:
 
     def say(self, text: str, at: wire.At | None = None) -> dict[str, Any]:
         return self.ask(wire.Command(1, text, at))
+
+    def act(self, text: str) -> str:
+        """Give a command as an action, and return the id with which it can be undone."""
+        id = f"action {next(_numbers)}"
+        self.ask(wire.Command(1, text, action=wire.Press(id, ("raft", ""))))
+        return id
 
     def stall(self) -> None:
         self._open.clear()

@@ -199,6 +199,21 @@ def test_a_duplicated_tab_gets_a_fork_and_a_reloaded_one_does_not():
     )
 
 
+@pytest.mark.parametrize("departures", [["start over"], ["start over", "start over"], ["return"]])
+def test_a_tab_and_its_duplicate_can_both_undo_a_departure(departures):
+    first = a_visitor(a_room())
+    for way in departures:
+        first.start_over() if way == "start over" else first.ask(wire.Return(1, keep=True, action=a_press()))
+    twin = Page(first.room, "a", on=first.branch.id)
+    for page in (twin, first):
+        for _ in departures:
+            page.undo()
+        assert page.commands == ["crash n1"]
+        page.undo()
+        assert page.commands == []
+    assert first.branch is not twin.branch
+
+
 async def test_a_duplicated_tab_keeps_its_fork_over_a_restart_without_a_press(tmp_path):
     async with server(tmp_path / "rooms.db") as first:
         room = first.make()
@@ -281,6 +296,20 @@ def test_a_reset_is_not_undone_over_somebody_elses_work():
     driver.start_over(everybody=True)
     Page(driver.room, "e", drives=True).press("crash n1")
     assert refusal_of(driver.undo).code == "not-yours-to-undo"
+
+
+@pytest.mark.parametrize("why", ["has no token", "a class is held"])
+def test_only_a_driver_undoes_a_reset(why):
+    driver = Page(a_live_room(), "d", drives=True)
+    room = driver.room
+    driver.press("crash n1")
+    driver.start_over(everybody=True)
+    fresh = room.tree.current
+    driver.leave()
+    if why == "a class is held":
+        room.audience.set_class_driver("lead")
+    same_tab = Page(room, "d", seat="lead" if why == "a class is held" else "")
+    assert (refusal_of(same_tab.undo).code, room.tree.current) == ("not-driver", fresh)
 
 
 def test_a_lone_driver_returns_from_a_comparison_to_the_room_as_it_was():

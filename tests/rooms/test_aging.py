@@ -148,7 +148,7 @@ KEEPERS = {
     "background": lambda room, person: attend(person, background=True),
     "speed": lambda room, person: person.ask(wire.Transport(1, speed=0.001)),
     "class": lambda room, person: room.audience.set_class_driver("lead"),
-    "story": lambda room, person: person.ask(wire.Tell(1, (), 0, 10**9, 600)),
+    "story": lambda room, person: person.ask(wire.Tell(1, (), 0, 10**9, 600, 0)),
     "real client": WAKERS["real client"],
 }
 

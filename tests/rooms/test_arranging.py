@@ -20,8 +20,8 @@ def now(person: Person) -> wire.At:
     return wire.At(branch.id, branch.timeline.head, branch.timeline.time)
 
 
-def undo(person: Person, at: wire.At) -> None:
-    person.ask(wire.Undo(1, wire.At(shown(person).id, at.seq, at.time), (MARK,)))
+def undo(person: Person, action: str) -> None:
+    person.ask(wire.Undo(1, action, (MARK,)))
 
 
 def states(line: Timeline) -> dict:
@@ -84,11 +84,11 @@ def test_sixty_actions_are_undone_without_piling_up_branches(driver, is_private)
         driver.ask(wire.Fork(1))
     moments = []
     for i in range(60):
-        moments.append((now(driver), shown(driver).timeline.hash()))
-        driver.say(f"{'restart' if i % 2 else 'crash'} n1")
+        at, digest = now(driver), shown(driver).timeline.hash()
+        moments.append((at, digest, driver.act(f"{'restart' if i % 2 else 'crash'} n1")))
         driver.room.tick(0.5)
-    for at, digest in reversed(moments):
-        undo(driver, at)
+    for at, digest, action in reversed(moments):
+        undo(driver, action)
         branch = shown(driver)
         assert (branch.timeline.hash(), branch.timeline.time) == (digest, at.time)
         assert (branch.playing, branch.arrangement, len(driver.room.tree)) == (False, (MARK,), 2)
@@ -96,26 +96,20 @@ def test_sixty_actions_are_undone_without_piling_up_branches(driver, is_private)
 
 def test_undo_keeps_a_branch_that_another_came_from(driver):
     needed = driver.ask(wire.Fork(1, private=False))["branch"]
-    before = now(driver)
-    driver.say("crash n1")
+    action = driver.act("crash n1")
     driver.ask(wire.Fork(1, private=False))
     driver.ask(wire.Switch(1, needed))
-    undo(driver, before)
+    undo(driver, action)
     assert driver.room.tree.get(needed)
 
 
 @pytest.mark.parametrize("by_http", [False, True])
 def test_undo_stops_at_another_drivers_action(driver, by_http):
-    first = now(driver)
-    driver.say("crash n1")
+    before, first = now(driver), driver.act("crash n1")
     (driver.room.command if by_http else join(driver.room, drives=True).say)("crash n2", None)
-    assert driver.of("transport")[-1]["transport"]["undoFloor"] > first.seq
-    second = now(driver)
-    driver.say("crash n3")
-    undo(driver, second)
-    assert (
-        refusal(driver, wire.Undo(1, wire.At(shown(driver).id, first.seq, first.time))) == "not-yours-to-undo"
-    )
+    assert driver.of("transport")[-1]["transport"]["undoFloor"] > before.seq
+    undo(driver, driver.act("crash n3"))
+    assert refusal(driver, wire.Undo(1, first)) == "not-yours-to-undo"
 
 
 def test_only_a_driver_resets_the_room_for_everybody(driver):
@@ -137,7 +131,7 @@ def test_a_copy_of_an_old_live_room_has_all_that_the_visitor_saw():
         old.advance(old.time + 1_000_000)
     visitor = join(room)
     visitor.ask(wire.Show(1, ("raft",)))
-    visitor.ask(wire.Fork(1, young=True))
+    visitor.ask(wire.Fork(1))
     copy = shown(visitor).timeline
     assert copy is not old
     assert copy.view() == old.view()

@@ -223,7 +223,7 @@ def test_a_command_that_looks_ahead_at_an_unknown_service_changes_nothing() -> N
     assert (time_of(room), room.tree.current.timeline.head) == (START_US, done["seq"])
 
 
-TELL = {"type": "tell", "id": 1, "steps": [], "count": 0, "after": 0, "seconds": 1}
+TELL = {"type": "tell", "id": 1, "steps": [], "count": 0, "after": 0, "seconds": 1, "until": 0}
 COMMAND = {"type": "command", "id": 1, "text": "heal"}
 ORIGIN = {"since": 0, "began": 0, "horizon": 0, "actions": [], "after": 0}
 
@@ -257,3 +257,24 @@ def test_a_page_that_connects_again_replaces_only_its_own_connection() -> None:
     assert [*room.audience.viewers.values()] == [it.viewer for it in (other, *unnamed, again)]
     dead.leave()  # its socket has closed at last
     assert room.audience.people()["viewers"] == 4
+
+
+@pytest.mark.parametrize(
+    "message",
+    [
+        {key: value for key, value in TELL.items() if key != "until"},
+        COMMAND | {"hold": True},
+        {"type": "undo", "id": 1, "at": {"branch": "b1", "seq": 0, "time": 0}},
+    ],
+)
+def test_a_message_that_lacks_a_field_is_refused(message: dict[str, Any]) -> None:
+    with pytest.raises(Refused) as refused:
+        wire.decode(json.dumps(message))
+    assert refused.value.code == "bad-message"
+
+
+def test_a_press_that_is_refused_halfway_does_not_keep_the_clock() -> None:
+    room, driver, _ = crash()
+    refusal(driver, wire.Command(1, "crash n1", hold=True, ahead=HORIZON, before=("crash n2",)))
+    wait(room, 1)
+    assert time_of(room) > START_US

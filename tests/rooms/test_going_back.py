@@ -39,9 +39,13 @@ def now(person: Person) -> wire.At:
 def act(person: Person, text: str = "crash n1") -> wire.At:
     """Return the moment before the action."""
     before = now(person)
-    person.say(text)
+    person.act(text)
     shown(person).timeline.advance(before.time + 100_000)
     return before
+
+
+def undo(person: Person, careful: bool = False) -> wire.Undo:
+    return wire.Undo(1, shown(person).actions[-1].id, careful=careful)
 
 
 def branches(person: Person) -> set[str]:
@@ -62,7 +66,7 @@ def test_undo_deletes_the_branch_that_it_leaves_unless_it_is_a_classs(driver, ha
         driver.viewer.seat = "lead"
         driver.room.audience.set_class_driver("lead")
     before = act(driver)
-    driver.ask(wire.Undo(1, before))
+    driver.ask(undo(driver))
     assert (before.branch in branches(driver)) == has_class
 
 
@@ -71,7 +75,7 @@ def test_undo_in_a_students_copy_piles_up_no_branches(driver):
     student = join(driver.room)
     student.ask(wire.Fork(1))
     before = act(student)
-    student.ask(wire.Undo(1, before))
+    student.ask(undo(student))
     assert before.branch not in branches(student)
 
 
@@ -79,14 +83,14 @@ def test_undo_keeps_a_copy_that_somebody_else_is_watching(driver):
     driver.ask(wire.Fork(1))
     driver.room.audience.show(join(driver.room).viewer, shown(driver))
     before = act(driver)
-    driver.ask(wire.Undo(1, before))
+    driver.ask(undo(driver))
     assert before.branch in branches(driver)
 
 
 WAYS_BACK = {
-    "undo": lambda at, careful: wire.Undo(1, at, careful=careful),
-    "command": lambda at, careful: wire.Command(1, "crash n2", at, careful=careful),
-    "switch": lambda at, careful: wire.Switch(1, "b1", careful=careful),
+    "undo": lambda driver, at, careful: undo(driver, careful),
+    "command": lambda driver, at, careful: wire.Command(1, "crash n2", at, careful=careful),
+    "switch": lambda driver, at, careful: wire.Switch(1, "b1", careful=careful),
 }
 
 
@@ -95,10 +99,10 @@ def test_a_careful_driver_is_asked_before_a_real_session_ends(driver, way):
     before = act(driver)
     client, stood = RealClient(driver), (now(driver), branches(driver))
     with pytest.raises(Refused) as refused:
-        driver.ask(WAYS_BACK[way](before, True))
+        driver.ask(WAYS_BACK[way](driver, before, True))
     assert (refused.value.code, client.is_ended) == ("ends-sessions", False)
     assert (now(driver), branches(driver)) == stood
-    driver.ask(WAYS_BACK[way](before, False))
+    driver.ask(WAYS_BACK[way](driver, before, False))
     assert client.is_ended
 
 
@@ -107,7 +111,7 @@ def test_nobody_is_asked_in_a_copy_which_real_clients_do_not_use(driver, way):
     driver.ask(wire.Fork(1))
     before = act(driver)
     client = RealClient(driver)
-    driver.ask(WAYS_BACK[way](before, True))
+    driver.ask(WAYS_BACK[way](driver, before, True))
     assert not client.is_ended
 
 

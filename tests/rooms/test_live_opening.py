@@ -169,7 +169,7 @@ USES = [
 async def test_a_room_that_somebody_has_used_keeps_its_run(tmp_path, released, use):
     life = await store(tmp_path / "q.db", released, use)
     async with started(tmp_path / "q.db") as (_, room):
-        assert (room.record.life, room.config.script) == (life, released.script)
+        assert (room.record.life, room.tree.current.timeline.config.script) == (life, released.script)
 
 
 async def test_only_a_class_of_this_room_keeps_it(tmp_path, released):

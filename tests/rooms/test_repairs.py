@@ -16,10 +16,12 @@ from app.sim.config import ClusterConfig, read_config
 from app.sim.process import UP
 from app.sim.timeline import Timeline
 from tests.rooms.people import TOKEN, join
+from tests.rooms.test_actions import MARK, Page
 
 pytestmark = pytest.mark.anyio
 
 TICK = 0.25
+CRASHES = ["crash n1", "crash n2", "crash n3"]
 BREAKS = ("crash n1", "pause n2", "partition n3 | n1 n2 n4 n5", "network manual", "clock n4 0.5")
 
 
@@ -55,7 +57,7 @@ def broken_by_somebody(room: Room, breaks: tuple[str, ...] = BREAKS) -> Room:
 async def test_what_somebody_broke_is_repaired_when_they_have_gone() -> None:
     room = broken_by_somebody(room_of(permanent=True))
     assert not is_healthy(room)
-    wait(room, GONE + 30)
+    wait(room, FORGOTTEN + 30)
     assert is_healthy(room)
     machines = room.tree.current.cluster.machines.values()
     assert any(getattr(p.state, "role", "") == "leader" for machine in machines for p in machine.processes)
@@ -67,8 +69,9 @@ async def test_what_somebody_broke_is_repaired_when_they_have_gone() -> None:
 async def test_a_repair_waits_for_the_end_of_a_story_that_somebody_watches() -> None:
     room = broken_by_somebody(room_of(permanent=True), ("crash n1",))
     branch = room.tree.current
-    branch.tell(Story(join(room, drives=True).viewer.id, until=branch.timeline.time))
-    wait(room, GONE + 30)
+    branch.tell(Story(join(room, drives=True).viewer.id, branch.timeline.time))
+    join(room)
+    wait(room, GONE + 2)
     assert not is_healthy(room)
     branch.tell(None)
     wait(room, 1)
@@ -93,7 +96,7 @@ async def test_no_message_stays_held_and_no_link_slow_or_lossy(breaks: tuple[str
     before = links()
     broken_by_somebody(room, breaks)
     assert not is_undisturbed(room.tree.current.cluster) or links() != before
-    wait(room, GONE + 30)
+    wait(room, FORGOTTEN + 30)
     assert is_undisturbed(room.tree.current.cluster)
     assert links() == before
     assert not room.active
@@ -101,7 +104,7 @@ async def test_no_message_stays_held_and_no_link_slow_or_lossy(breaks: tuple[str
 
 async def test_others_see_how_it_is_repaired() -> None:
     room = room_of(permanent=True)
-    watcher = join(room, drives=True)
+    watcher = join(room)
     broken_by_somebody(room)
     wait(room, GONE + 30)
     assert is_healthy(room)
@@ -112,14 +115,84 @@ async def test_others_see_how_it_is_repaired() -> None:
     assert {event.body[0] for event in events} >= {"heal", "restart n1", "resume n2"}
 
 
-async def test_whoever_is_still_there_is_not_disturbed() -> None:
+def crash_three(room: Room) -> Page:
+    driver = Page(room, "driver", drives=True)
+    for text in CRASHES:
+        driver.press(text)
+    return driver
+
+
+def assert_as_left(driver: Page) -> None:
+    assert driver.commands == CRASHES
+    driver.undo()
+    assert driver.commands == CRASHES[:2]
+
+
+@pytest.mark.parametrize("tab", ["driver", "a new tab"])
+async def test_a_driver_who_was_away_finds_the_room_as_it_was_left(tab: str) -> None:
     room = room_of(permanent=True)
-    person = join(room, drives=True)
-    person.say("crash n1")
-    wait(room, 5 * GONE)
+    crash_three(room).leave()
+    wait(room, 2 * GONE)
+    back = Page(room, tab, drives=True)
+    wait(room, 2 * GONE)
+    assert (back.branch, back.commands) == (room.tree.current, CRASHES)
+    if tab == "driver":
+        assert_as_left(back)
+
+
+@pytest.mark.parametrize("cause", ["a visitor watches", "a visitor comes", "ten minutes pass"])
+async def test_a_repair_moves_the_experiment_to_its_drivers_copy(cause: str) -> None:
+    room = room_of(permanent=True)
+    if cause == "a visitor watches":
+        join(room)
+    crash_three(room).leave()
+    wait(room, FORGOTTEN + 10 if cause == "ten minutes pass" else 2 * GONE)
+    if cause == "a visitor comes":
+        nodes = join(room).of("welcome")[0]["view"]["nodes"].values()
+        assert "leader" in [it["services"]["raft"]["state"]["role"] for it in nodes if not it["client"]]
+    assert is_healthy(room)
+    back = Page(room, "driver", drives=True, on="b1")
+    assert_as_left(back)
+    back.ask(wire.Return(1))
+    assert back.actions == [], "Undo on the repaired branch would crash servers again"
+    assert is_healthy(room)
+
+
+async def test_an_absent_drivers_clients_leave_the_room_with_the_first_repair_and_stay_in_the_copy() -> None:
+    room = room_of(permanent=True)
+    join(room)
+    driver = Page(room, "driver", drives=True)
+    driver.press("join mine", "crash n1", "crash n2")
+    driver.ask(wire.Will(1, ("leave mine",), after=60))
+    driver.leave()
+    wait(room, GONE + 5)
+    assert is_healthy(room)
+    assert "mine" not in room.tree.current.cluster.machines
+    assert "mine" in Page(room, "driver", drives=True).branch.cluster.machines
+
+
+async def test_marks_move_to_the_copy_too() -> None:
+    room = room_of(permanent=True)
+    driver = Page(room, "driver", drives=True)
+    driver.ask(wire.Arrange(1, (MARK,)))
+    driver.leave()
+    wait(room, 2 * GONE)
+    join(room)
+    copy = Page(room, "driver", drives=True).branch
+    assert (room.tree.current.playing, copy.playing, copy.arrangement) == (True, False, (MARK,))
+
+
+@pytest.mark.parametrize("has_visitor", [False, True])
+async def test_a_driver_who_only_reads_for_ten_minutes_keeps_the_experiment(has_visitor: bool) -> None:
+    room = room_of(permanent=True)
+    driver = crash_three(room)
+    if has_visitor:
+        join(room)
+    wait(room, FORGOTTEN - 10)
     assert not is_healthy(room)
-    wait(room, FORGOTTEN)
-    assert is_healthy(room), "a page that was forgotten does not count"
+    wait(room, 20)
+    assert is_healthy(room) == driver.branch.private == has_visitor
+    assert_as_left(driver)
 
 
 async def test_time_that_somebody_stopped_goes_on() -> None:
@@ -127,7 +200,7 @@ async def test_time_that_somebody_stopped_goes_on() -> None:
     person = join(room, drives=True)
     person.ask(wire.Transport(1, "pause"))
     room.leave(person.viewer)
-    wait(room, GONE + 5)
+    wait(room, FORGOTTEN + 5)
     assert room.tree.current.playing
 
 
@@ -170,5 +243,5 @@ async def test_dead_clients_leave_and_the_others_stay() -> None:
         for text in commands:
             room.command(text, None)
         line.advance(line.time + 1_000_000)
-    wait(room, GONE + 30)
+    wait(room, FORGOTTEN + 30)
     assert list(room.tree.current.cluster.machines)[3:] == ["c1", "working", "unused"]

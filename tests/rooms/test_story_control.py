@@ -7,6 +7,7 @@ import pytest
 
 from app.rooms import wire
 from app.rooms.room import Room
+from app.rooms.story import ABSENCE_SECONDS
 from app.sim.errors import Refused
 from app.sim.trace import encode_events
 from tests.rooms.people import Person, join, make_room
@@ -18,13 +19,15 @@ def crash() -> tuple[Room, Person]:
     room = make_room()
     driver = join(room, drives=True)
     room.tree.current.timeline.advance(1_000_000)
-    driver.ask(wire.Command(1, "crash n1", hold=True))
+    driver.ask(wire.Command(1, "crash n1", hold=True, ahead=wire.Horizon(("raft",), 0)))
     return room, driver
 
 
-def tell(room: Room, span: int, seconds: float = 45) -> wire.Tell:
+def tell(room: Room, span: int) -> wire.Tell:
     line = room.tree.current.timeline
-    return wire.Tell(1, (wire.Step(line.time, ((line.time + span, 0.1),), {}),), 2, line.head, seconds)
+    return wire.Tell(
+        1, (wire.Step(line.time, ((line.time + span, 0.1),), {}),), 2, line.head, 1, line.time + span
+    )
 
 
 def run_for(room: Room, seconds: int) -> int:
@@ -51,8 +54,9 @@ def test_the_future_is_what_then_happens_and_only_its_asker_sees_it() -> None:
 def test_the_clock_rests_at_the_end_of_a_step_which_all_are_told() -> None:
     room, driver = crash()
     watcher = join(room)
+    until = room.tree.current.timeline.time + 150_000
     driver.ask(tell(room, 150_000))
-    assert run_for(room, 15) == 150_000
+    assert (room.tree.current.timeline.time, run_for(room, 15)) == (until, 0)
     story = watcher.of("transport")[-1]["transport"]["story"]
     assert (story["teller"], len(story["steps"]), story["count"]) == (driver.viewer.id, 1, 2)
 
@@ -61,8 +65,8 @@ def test_the_clock_rests_at_the_end_of_a_step_which_all_are_told() -> None:
 def test_no_teller_freezes_the_room(how: str) -> None:
     room, driver = crash()
     other = join(room, drives=True)
-    driver.ask(tell(room, 1, seconds=2 if how == "falls silent" else 600))
-    assert run_for(room, 1) == 1
+    driver.ask(tell(room, 1))
+    assert run_for(room, 1) == 0
     if how == "leaves":
         driver.leave()
     elif how == "another acts":
@@ -71,7 +75,7 @@ def test_no_teller_freezes_the_room(how: str) -> None:
         room.clock.external.append(Mock(has_clients=True))
         room.tick(0)
         room.clock.external.clear()
-    assert run_for(room, 3) > 1
+    assert run_for(room, round(ABSENCE_SECONDS) if how in ("leaves", "falls silent") else 1) > 0
 
 
 def test_a_story_of_an_outdated_future_is_refused() -> None:

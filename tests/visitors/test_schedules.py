@@ -545,3 +545,28 @@ def test_a_visitor_is_told_of_a_first_press_that_has_only_made_the_copy(browsers
     world.run(5)
     assert visitor.screen.branch.startswith("p")
     assert [it for it in visitor.notices if it.startswith("The connection broke")]
+
+
+@pytest.mark.parametrize("has_visitor", [False, True])
+def test_a_drivers_experiment_survives_half_a_minute_without_a_network(browsers, has_visitor):
+    world = make_world(browsers, "raft", 7, SETTLED_US, is_live=True)
+    driver = world.open("driver", pace="double")
+    if has_visitor:
+        world.open("viewer")
+    world.run_until(lambda: all(tab.is_well for tab in world.tabs))
+    for node in ("n1", "n2", "n3"):
+        driver.do("node.click", node)
+        world.run(1)
+    driver.lose_connection(30)
+    world.run(30)
+    world.run_until(lambda: driver.is_well and driver.screen.may_undo)
+
+    def crashed(branch) -> list[str]:
+        return [name for name, it in branch.cluster.machines.items() if it.status != "up"]
+
+    assert crashed(world.room.tree.get(driver.screen.branch)) == ["n1", "n2", "n3"]
+    assert crashed(world.branch) == ([] if has_visitor else ["n1", "n2", "n3"])
+    driver.do("hands.undo")
+    world.run(2)
+    assert crashed(world.room.tree.get(driver.screen.branch)) == ["n1", "n2"]
+    assert driver.screen.errors == []

@@ -217,6 +217,64 @@ def test_a_fault_at_precommit_is_compared_too(browser, button):
     assert it.visitor.untrue == {}
 
 
+def sent_by(line: Timeline, node: str, service: str, after: int = 0) -> list[str]:
+    events = line.events(after + 1, line.head)
+    sent = [e.body[1] for e in events if (e.kind, e.node, e.service) == ("send", node, service)]
+    return [type for type in sent if type != "ClientReply"]
+
+
+def transfer_until(browser: Browser, service: str, message: str) -> tuple[Experimenter, list[dict]]:
+    """Begin a transfer, and watch it until such messages are in flight."""
+    it = after(browser, service)
+
+    def flying() -> list[dict]:
+        return [m for m in it.line.view()["messages"].values() if m["type"] == message]
+
+    it.begin("transfer")
+    assert it.visitor.look_until(lambda: bool(flying()), 30)
+    return it, flying()
+
+
+@pytest.mark.parametrize(
+    ("service", "message", "node", "count"),
+    [
+        pytest.param("2pc", "Vote", "n1", 4, marks=pytest.mark.basic),
+        ("2pc", "Commit", "n2", 1),
+        ("3pc", "PreCommit", "n1", 8),
+    ],
+)
+def test_compare_repeats_a_click_at_the_same_point_of_both(browser, service, message, node, count):
+    it, _ = transfer_until(browser, service, message)
+    it.do(("node.click", node))
+    assert sorted(compare(it)) == sorted([*TRANSFERS, f"crash {node}"])
+    asked = next(seq for seq, _, text in it.line.journal if text in TRANSFERS)
+    assert [len(sent_by(it.line, node, side, asked)) for side in ("2pc", "3pc")] == [count, count]
+    assert it.visitor.untrue == {}
+
+
+def test_compare_repeats_a_lost_message(browser):
+    it, commits = transfer_until(browser, "2pc", "Commit")
+    it.do(("message.drop", commits[0]["id"]))
+    compare(it)
+    lost = [
+        it.line.events(e.body[0], e.body[0])[0] for e in it.line.events(1, it.line.head) if e.kind == "drop"
+    ]
+    assert {("2pc", "Commit"), ("3pc", "PreCommit")} <= {(e.service, e.body[1]) for e in lost}
+
+
+@pytest.mark.parametrize(
+    ("presses", "commands"),
+    [
+        ([("node.click", "n1")], ["crash n1"]),
+        (["transfer", ("node.click", "n1"), ("node.click", "n2")], ["crash n1", "crash n2"]),
+        ([("node.click", "n1"), ("node.click", "n1"), ("node.click", "n2")], ["crash n2"]),
+        ([("node.click", "n2"), "still"], ["crash n2", *TRANSFERS]),
+    ],
+)
+def test_compare_repeats_clicks_between_transfers(browser, presses, commands):
+    assert compare(after(browser, "2pc", *presses)) == commands
+
+
 def test_compare_does_not_press_a_button_that_was_undone(browser):
     it = after(browser, "2pc", "transfer", "crash-after-votes")
     it.begin(("hands.undo", None))

@@ -55,7 +55,7 @@ class Watched:
                 self._run_on(1_000)
             self._run_on(30_000)  # their clients hear of it
             if hold:
-                room.tree.current.tell(Story(*room.audience.viewers))
+                room.tree.current.tell(Story(*room.audience.viewers, room.tree.current.timeline.time))
 
         leader = self.with_role("leading")
         self.room.served.inside(crash)

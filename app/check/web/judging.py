@@ -14,7 +14,7 @@ from app.check.verdicts import count_costs, judge_history
 from app.check.web.judging_models import BranchCosts, JudgedHistory
 from app.sim.errors import Refused, find
 from app.sim.timeline import Timeline
-from app.web.dependencies import ABranch, ARoom, Seq, json_bytes
+from app.web.dependencies import ABranch, Seq, json_bytes
 from app.work.queue import compute
 from protocols.key_value import Command
 from protocols.registry import client_of
@@ -36,14 +36,15 @@ def _window(line: Timeline, seq: int | None) -> tuple[int, int]:
 
 @router.get("/linearizability", response_model=JudgedHistory)
 async def linearizability(
-    request: Request, room: ARoom, branch: ABranch, service: Annotated[str, Query(max_length=40)] = ""
+    request: Request, branch: ABranch, service: Annotated[str, Query(max_length=40)] = ""
 ) -> Response:
     """Judges whether what the clients saw in the last 20,000 events is linearizable. Events `first` to
     `seq` were looked at; if `first` is not 1, keys can hold anything at first. `history` has the operations,
     whose places are events; `returned` is null while nobody has answered. `linearizable` is null if the
     search was given up on the keys in `givenUp`. Refusals are as in docs/histories.md, with operations by
     their number in `history`."""
-    config, line = room.config, branch.timeline
+    line = branch.timeline
+    config = line.config
     service = service or next(filter(is_key_value, config.services), config.services[0])
     find(service, config.services, "service-not-here")
     if not is_key_value(service):
@@ -68,10 +69,11 @@ def _pending_commands(line: Timeline, client: str, first: int) -> dict[str, Comm
 
 
 @router.get("/costs", response_model=BranchCosts)
-async def decision_costs(request: Request, room: ARoom, branch: ABranch, seq: Seq = None) -> Response:
+async def decision_costs(request: Request, branch: ABranch, seq: Seq = None) -> Response:
     """Measures what decisions cost in the last 20,000 events up to `seq`, see docs/costs.md. `theory` and
     `measured` can be null."""
-    config, line = room.config, branch.timeline
+    line = branch.timeline
+    config = line.config
     first, last = _window(line, seq)
     if last < line.oldest_event - 1:
         raise Refused("history-trimmed", seq=last, oldest=line.oldest_event)

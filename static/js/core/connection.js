@@ -15,7 +15,8 @@ import {PING, Watchdog} from './watchdog.js';
 /** A press's request, and the branch that was shown. @typedef {{message: Tagged<Asks>, branch: string}} SentPress */
 
 const TAB_KEY = 'quorumscope.tab';
-/** Followed by an address: the page that this tab has last had there. A duplicated tab copies it, but that page is long gone. */
+/** Followed by an address: the page that this tab has last left there. A duplicated tab copies it,
+ * so it must never name a page that is shown. */
 const LEFT_PAGE_KEY = 'quorumscope.left-page.';
 const FIRST_WAIT = 500;
 const LONGEST_WAIT = 10000;
@@ -84,7 +85,7 @@ export class Connection extends Emitter {
     addEventListener('online', () => this.wakeUp(), {signal});
     addEventListener('offline', () => this.cut(), {signal});
     addEventListener('pagehide', () => this.leave(), {signal});
-    addEventListener('pageshow', event => event.persisted && this.wakeUp(), {signal});
+    addEventListener('pageshow', event => event.persisted && this.comeBack(), {signal});
     signal?.addEventListener('abort', () => this.close());
   }
 
@@ -92,6 +93,12 @@ export class Connection extends Emitter {
   leave() {
     if (this.store.room) inTab.write(LEFT_PAGE_KEY + this.url, this.page);
     this.socket?.close();
+  }
+
+  /** The browser's Back has restored this page. */
+  comeBack() {
+    if (inTab.read(LEFT_PAGE_KEY + this.url) === this.page) inTab.write(LEFT_PAGE_KEY + this.url, '');
+    this.wakeUp();
   }
 
   /** Closes it for good. */
@@ -359,7 +366,8 @@ export class Connection extends Emitter {
   }
 }
 
-/** A hello comes too late where hundreds come at once, or a phone has other things to do. */
-const TRANSIENT = new Set(['no-hello', 'slow', 'too-many-tokens', 'restarting', 'shutting-down']);
+/** A hello comes too late where hundreds come at once, or a phone has other things to do. In a rolling upgrade, a server that is
+ * about to be replaced may not be able to read it. */
+const TRANSIENT = new Set(['no-hello', 'bad-message', 'slow', 'too-many-tokens', 'restarting', 'shutting-down']);
 
 const PRESSES = new Set(['command', 'fork', 'undo', 'start-over', 'return']);

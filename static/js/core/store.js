@@ -103,6 +103,7 @@ export class Store extends Emitter {
     else if (m.type === 'branches') this.on_branches(m);
     else if (m.type === 'people') this.on_people(m);
     else if (m.type === 'actions') this.on_actions(m);
+    else if (m.type === 'room') this.room = m.room; // a snapshot follows
   }
 
   /** @param {Says['welcome']} m */

@@ -21,6 +21,7 @@
  * @property {{branch: string, view: View, oldest: number, now: number, recent?: WireEvent[]}} snapshot
  * @property {{branch?: string, transport: Transport}} transport
  * @property {{branches: Branch[]}} branches
+ * @property {{room: Room}} room
  * @property {{people: People, you?: You}} people
  * @property {{branch: string, kept: number, actions: RecordedAction[]}} actions
  */
@@ -39,7 +40,7 @@
 /** One touch or press of an arrangement. Its `target` is a message's id, a timer's node or a button's name.
  * @typedef {{kind: 'drop'|'hold'|'release'|'message'|'timer'|'press'|'ending'|'cut'|'command'|'request', target: string, commands: string[]}} Mark */
 /** The moment at which a service will have sent `count` more messages of a type.
- * @typedef {{service: string, message: string, count: number, rule?: string}} Sending */
+ * @typedef {{service: string, message: string, count: number, rule?: string, sender?: string, beside?: string}} Sending */
 /** What both a room and a class answer. @typedef {Tagged<{ok: Ok, refused: Refusal & {id: string}, error: Refusal}>} Answer */
 
 /**
@@ -59,7 +60,7 @@
  *   past?: boolean}} show
  * @property {{events: number[], speedup?: number, over?: boolean, unseen?: boolean}} experiment
  * @property {{services: string[], span: number, calm?: boolean, at?: At, commands?: string[]}} ahead
- * @property {{steps: import('../figure/story/types.js').WireBeat[], count: number, after: number, seconds: number, until?: number,
+ * @property {{steps: import('../figure/story/types.js').WireBeat[], count: number, after: number, seconds: number, until: number,
  *   position?: number, origin?: import('../figure/story/types.js').Origin, keep?: boolean, resumes?: string,
  *   branch?: string}} tell
  * @property {{event: {type: string}}} say only of a class

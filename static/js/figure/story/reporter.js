@@ -52,10 +52,11 @@ export class Reporter {
     const {store} = this.player.ctx;
     const {teller: resumes = ''} = store.transport.story ?? {};
     // If this is refused, the room has let go already. After a lost connection, the session machine decides again.
-    this.send({steps: [], count: 0, after: store.head, seconds: 0, resumes}, () => this.release()).catch(() => {});
+    const nothing = {steps: [], count: 0, seconds: 0, until: 0};
+    this.send({...nothing, after: store.head, resumes}, () => this.release()).catch(() => {});
   }
 
-  /** @param {Omit<Tell, 'count'|'after'>} fields @param {() => void} retry */
+  /** @param {Omit<Tell, 'count'|'after'|'until'>} fields @param {() => void} retry */
   tell(fields, retry) {
     const {player} = this;
     const {plan, count, index, time, state, furthest, hasGoneBack, bookmark, ctx} = player;

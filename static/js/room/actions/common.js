@@ -136,6 +136,8 @@ function claimPlayer(ctx) {
   return playerOf(ctx);
 }
 
+const RELEASE = {steps: [], count: 0, seconds: 0, until: 0};
+
 /** Plays the story of commands. If the player cannot be fetched, the room gets its clock back.
  * @param {Ctx} ctx @param {ReturnType<typeof claimPlayer>} loading @param {Commands} commands @param {At} [seen] */
 function tell({connection}, loading, commands, seen, hasWaited = false) {
@@ -145,7 +147,7 @@ function tell({connection}, loading, commands, seen, hasWaited = false) {
       await player.playAction(commands, seen, hasWaited);
       focusStory();
     },
-    () => connection.send({type: 'tell', steps: [], count: 0, after: events[1], seconds: 0, branch}).catch(() => {}),
+    () => connection.send({type: 'tell', ...RELEASE, after: events[1], branch}).catch(() => {}),
   );
 }
 

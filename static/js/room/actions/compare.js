@@ -1,29 +1,28 @@
 /** The beginning of a comparison. */
 
-import {buttonOf} from './action-log.js';
 import {together} from './both.js';
 import {sideOf, toAction} from './invitations.js';
+import {isBroken, lastPresses} from './last-presses.js';
 
 /** @import {ClusterNow, Ctx, Invitation, Lens} from '../../types.js' */
-/** A large button, and the lens on whose tab it was pressed. @typedef {{lens: Lens, invitation: Invitation}} Pressed */
+/** @import {Pressed} from './last-presses.js' */
 
 /** Shows two protocols, on a fresh cluster if this one would favour either. Where their buttons mean the same to both, the
- * last one is pressed there again. Undo returns to the cluster and its tab. @param {Ctx} ctx @param {string[]} pair */
+ * last experiment is repeated there. Undo returns to the cluster and its tab. @param {Ctx} ctx @param {string[]} pair */
 export async function compareAfresh(ctx, pair) {
   const {actions, showing, store} = ctx;
   const startsOver = hasLeftovers(ctx, pair) && !hasOwnData(ctx) && actions.enabled('branch.startOver') === true;
   const {names, picture} = showing;
   const left = store.branch;
-  const recorded = store.actions;
   showing.showPair(pair);
   if (!startsOver) return;
-  await actions.run('branch.startOver', {names, picture});
-  if (store.branch === left) return;
   await showing.fetchLenses(pair);
-  const presses = lastPresses(
-    recorded,
+  const presses = await lastPresses(
+    store,
     pair.map(name => ctx.lenses.of(name)),
   );
+  await actions.run('branch.startOver', {names, picture});
+  if (store.branch === left) return;
   if (presses.length) actions.notice(ctx.i18n.t('actions.done.start-over.again'));
   try {
     for (const pressed of presses) await pressOnBoth(ctx, pressed);
@@ -32,30 +31,15 @@ export async function compareAfresh(ctx, pair) {
   }
 }
 
-/** The last button that works on a fresh cluster, so no repair and no retry. A request during a fault comes with the
- * button that has just caused that fault. @param {Ctx['store']['actions']} actions @param {Lens[]} lenses @returns {Pressed[]} */
-function lastPresses(actions, lenses) {
-  if (!lenses.every(lens => lens.invitations.areInterchangeable)) return [];
-  /** @type {Pressed[]} */ let presses = [];
-  for (const action of actions.slice(actions.findLastIndex(({left}) => left) + 1)) {
-    const lens = lenses.find(({service}) => service === action.tab[0]);
-    if (!lens) continue;
-    const {calm, ask} = lens.invitations;
-    const name = buttonOf(action);
-    const invitation = calm.find(one => one.name === name);
-    const faults = presses.filter(it => it.invitation !== it.lens.invitations.ask);
-    if (invitation) presses = [{lens, invitation}];
-    else if (name === 'still') presses = [...faults, {lens, invitation: ask}];
-  }
-  return presses;
-}
+/** @type {Invitation} */ const NO_BUTTON = {name: '', icon: '', run: () => []};
 
 /** The press waits for the requests with which the room's script begins. @param {Ctx} ctx @param {Pressed} pressed */
-function pressOnBoth(ctx, {lens, invitation}) {
+function pressOnBoth(ctx, pressed) {
+  const {lens, invitation = NO_BUTTON} = pressed;
   const others = ctx.showing.names.filter(name => name !== lens.service).map(name => ctx.lenses.of(name));
   const sides = [lens, ...others].map(it => sideOf(ctx, it));
   if (sides.length !== 2) return undefined; // the visitor has turned to another tab meanwhile
-  const both = together([invitation, invitation], sides);
+  const both = withFaults(together([invitation, invitation], sides), pressed, others[0].service);
   const hasBegun = (/** @type {ClusterNow} */ {client, clients}) =>
     !ctx.store.room.config?.script?.length || clients[client]?.answered > 0;
   const isReady = (/** @type {ClusterNow} */ now) =>
@@ -63,18 +47,37 @@ function pressOnBoth(ctx, {lens, invitation}) {
   return toAction(lens, {...both, isReady}).run(ctx);
 }
 
+/** The faults come when both sides have got as far as the visitor's had, or with the button's own timed fault.
+ * @param {Invitation} button @param {Pressed} pressed @param {string} beside the other service @returns {Invitation} */
+function withFaults(button, {faults, moment}, beside) {
+  if (!faults.length) return button;
+  return {
+    ...button,
+    isArranged: faults.length > 1,
+    run(now) {
+      const commands = button.run(now);
+      return typeof commands === 'string' ? commands : [...commands, ...faults];
+    },
+    after:
+      moment &&
+      (now => {
+        const own = button.after?.(now);
+        if (own) return {...own, commands: (own.commands ?? 1) + faults.length};
+        return {...moment, message: '*', beside, commands: faults.length};
+      }),
+  };
+}
+
 /** Whether a comparison would be unfair: something is broken, or one side has had more requests.
  * @param {Ctx} ctx @param {string[]} pair */
 function hasLeftovers({store, lenses}, pair) {
   const view = store.viewAt(store.head);
   if (!view) return false;
-  const {cut, groups, rules, slow = [], manual} = view.network;
   const nodes = Object.values(view.nodes).filter(node => !node.joined);
-  const isBroken = nodes.some(node => node.status !== 'up' || node.trap || node.byzantine);
   const [left, right] = pair.map(name =>
     nodes.reduce((sum, node) => sum + (node.services[lenses.of(name).client]?.state?.serial ?? 0), 0),
   );
-  return isBroken || manual || [cut, groups, rules, slow].some(list => list.length) || left !== right;
+  return isBroken(view) || left !== right;
 }
 
 /** Znodes are one's own work, and so is what a client of one's own has written on a private branch, which is deleted

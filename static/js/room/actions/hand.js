@@ -14,8 +14,8 @@ import {SERVICE, clientService, clientsOf, hex} from '../../figure/zookeeper-val
 /** @typedef {{error: number|null, result: any, call: number}} Outcome `error` null: the connection was lost, nobody knows;
  *   `call` is the event by which the request left */
 
-/** A page keeps its clients if it is back within this time, as after a reload. */
-const GRACE_SECONDS = 5;
+/** A page keeps its clients if it is back within this time, as after a reload or a lost connection. */
+const GRACE_SECONDS = 60;
 /** A will holds 40 commands, and a client needs two. */
 const MAX_CLIENTS = 20;
 
@@ -50,8 +50,8 @@ export class Hand {
     session('hand', this.room, name);
   }
 
-  /** Tells the server what to do when this page is gone: its clients leave, and their sessions end at once. Left to time
-   * out in slow motion, a session would keep its ephemeral znodes for a minute. */
+  /** Tells the server what to do when this page is gone: its clients leave, and their sessions end. In a room
+   * where time stands, a session would otherwise keep its ephemeral znodes for ever. */
   will() {
     const {ctx, joined} = this;
     if (!joined.length || this.mayAct() !== true) return;
