@@ -298,7 +298,7 @@ def test_a_reset_is_not_undone_over_somebody_elses_work():
     assert refusal_of(driver.undo).code == "not-yours-to-undo"
 
 
-@pytest.mark.parametrize("why", ["has no token", "a class is held"])
+@pytest.mark.parametrize("why", ["has no token", "drives as a student"])
 def test_only_a_driver_undoes_a_reset(why):
     driver = Page(a_live_room(), "d", drives=True)
     room = driver.room
@@ -306,9 +306,9 @@ def test_only_a_driver_undoes_a_reset(why):
     driver.start_over(everybody=True)
     fresh = room.tree.current
     driver.leave()
-    if why == "a class is held":
-        room.audience.set_class_driver("lead")
-    same_tab = Page(room, "d", seat="lead" if why == "a class is held" else "")
+    if why == "drives as a student":
+        room.audience.set_class_driver("ada")
+    same_tab = Page(room, "d", seat="ada" if why == "drives as a student" else "")
     assert (refusal_of(same_tab.undo).code, room.tree.current) == ("not-driver", fresh)
 
 
