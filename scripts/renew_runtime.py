@@ -5,8 +5,8 @@ Pyodide is CPython in WebAssembly. With it come the packages that the applicatio
 versions of requirements.lock, compiled to bytecode: a browser that compiled them would need seconds. Its own
 files are copied from the npm package, and the packages' machine code from their wheels, as MODULE.wasm. Two
 are made here: `library.zip`, with which Python begins, and `packages.zip.zst`, which it unpacks itself, for
-that is the smaller form. Run it after a change of the lock file or of PYODIDE, then put the hashes it prints
-into static/vendor/README.md.
+that is the smaller form. A third, `chardet.zip`, is fetched only when a visitor opens a file. Run it after a
+change of the lock file or of PYODIDE, then put the hashes it prints into static/vendor/README.md.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ COPIED = ("pyodide.mjs", "pyodide.asm.mjs", "pyodide.asm.wasm")
 COMPILED = ("msgspec", "pydantic-core")
 """Packages with machine code: their wheels for this platform."""
 PURE = (
-    *("aiosqlite", "annotated-doc", "annotated-types", "anyio", "fastapi"),
+    *("aiosqlite", "annotated-doc", "annotated-types", "anyio", "chardet", "fastapi"),
     *("opentelemetry-api", "pydantic", "pydantic-settings", "python-dotenv", "pyyaml"),
     *("starlette", "typing-extensions", "typing-inspection"),
 )
@@ -43,6 +43,7 @@ LEFT_OUT = re.compile(
     r"|tabnanny|timeit|trace|turtle|wave|webbrowser|zipapp)(/|\.py$)"
     # Of the packages: other event loops, tests, command lines, deprecated interfaces.
     r"|anyio/(_backends/_trio|pytest_plugin)|fastapi/(cli|testclient|__main__)|starlette/testclient"
+    r"|chardet/(cli|__main__|evaluation|models/training_metadata)"
     r"|aiosqlite/tests|pydantic/(v1/|mypy|experimental/pipeline)|.*/sboms/|.*\.(pyi|typed|c|h|so|dll)$"
 )
 ROOT = Path(__file__).parent.parent
@@ -80,9 +81,10 @@ top = lambda name: name.partition("/")[0].removesuffix(".py")
 first = {name.partition(".")[0] for name in sys.modules}
 given = zipfile.ZipFile("/tree")
 begin = [name for name in given.namelist() if top(name) in first]
-rest = [name for name in given.namelist() if top(name) not in first]
+rest = [name for name in given.namelist() if top(name) not in first and not name.startswith("chardet")]
 library = packed(begin, zipfile.ZIP_DEFLATED)
 packages = packed(rest, zipfile.ZIP_STORED)
+chardet = packed([name for name in given.namelist() if name.startswith("chardet")], zipfile.ZIP_DEFLATED)
 """
 """Runs in that Python, for only it knows its bytecode. `library` holds what it has loaded by then. Tracebacks
 give lines and no columns, which are a third of all."""
@@ -106,6 +108,7 @@ def main() -> None:
         _pack(package, work)
         shutil.copyfile(work / "library", TO / "library.zip")
         shutil.copyfile(work / "packages", TO / "packages.zip.zst")
+        shutil.copyfile(work / "chardet", TO / "chardet.zip")
     (TO / "packages.txt").write_text("".join(f"{name}=={locked(name)}\n" for name in (*PURE, *COMPILED)))
     for file in sorted(TO.iterdir()):
         digest = hashlib.sha256(file.read_bytes()).hexdigest()
@@ -173,6 +176,7 @@ def _pack(package: Path, work: Path) -> None:
         python.runPython({json.dumps(PACK)});
         const params = {{ [constants.ZSTD_c_compressionLevel]: 19 }};
         writeFileSync('library', python.globals.get('library').toJs());
+        writeFileSync('chardet', python.globals.get('chardet').toJs());
         writeFileSync('packages', zstdCompressSync(python.globals.get('packages').toJs(), {{ params }}));
     """)
     subprocess.run([_node(), script], cwd=work, check=True)

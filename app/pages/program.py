@@ -12,6 +12,7 @@ from zipfile import ZipFile, ZipInfo
 
 import protocols
 from app.resources import SCENARIOS, SITE_LESSONS, STATIC
+from app.sim.encoding import decode_text
 from app.work.threads import OneAtATime
 
 APP = Path(__file__).parent.parent
@@ -58,8 +59,9 @@ def packed_program(lessons: Iterable[Path] = ()) -> tuple[str, bytes]:
     """Return the archive's name and the archive, not yet compressed."""
     data = BytesIO()
     of_lessons = (it for folder in lessons for it in _files_in(f"{SITE_LESSONS.name}/{folder.name}", folder))
+    in_utf8 = ((name, decode_text(content, name).encode()) for name, content in of_lessons)
     with ZipFile(data, "w") as archive:
-        for name, content in sorted([*_program_files(), *of_lessons]):
+        for name, content in sorted([*_program_files(), *in_utf8]):
             archive.writestr(ZipInfo(name), content)
     return f"program-{blake2b(data.getvalue(), digest_size=6).hexdigest()}", data.getvalue()
 
@@ -79,6 +81,7 @@ def _program_files() -> Iterator[tuple[str, bytes]]:
     yield from ((f"static/js/lenses/{file.name}", b"") for file in (STATIC / "js" / "lenses").glob("*.js"))
     yield "quorumscope.py", (APP.parent / "quorumscope.py").read_bytes()
     yield "rpds.py", (APP / "site" / "persistent.py").read_bytes()
+    yield "chardet.py", (APP / "site" / "fetched_chardet.py").read_bytes()
 
 
 def _files_in(folder_name: str, folder: Path) -> Iterator[tuple[str, bytes]]:

@@ -1,6 +1,18 @@
 """The routers of the core, in the order in which they are tried."""
 
-from app.web import branches, manual, ops, pages, protocols, room_pages, rooms, scenarios, znodes, zookeeper
+from app.web import (
+    branches,
+    encodings,
+    manual,
+    ops,
+    pages,
+    protocols,
+    room_pages,
+    rooms,
+    scenarios,
+    znodes,
+    zookeeper,
+)
 
 ROUTERS = (
     pages.router,
@@ -9,6 +21,7 @@ ROUTERS = (
     rooms.router,
     branches.router,
     scenarios.router,
+    encodings.router,
     protocols.router,
     znodes.router,
     zookeeper.router,

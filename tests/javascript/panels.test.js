@@ -5,7 +5,6 @@ import {readdirSync, readFileSync} from 'node:fs';
 import test from 'node:test';
 
 import {I18n} from '../../static/js/core/i18n.js';
-import {decodeText} from '../../static/js/core/textfile.js';
 import {changedRows, lastEventAt} from '../../static/js/room/panels/changes.js';
 import {EventWindow} from '../../static/js/room/panels/eventwindow.js';
 import {keepsEvent, pastMessages} from '../../static/js/room/panels/filters.js';
@@ -15,7 +14,7 @@ import {marksOf} from '../../static/js/room/panels/logs.js';
 import {tokenize} from '../../static/js/room/panels/python.js';
 import {jsonOf} from '../../static/js/figure/zookeeper-values.js';
 import {event} from './event.js';
-import {ROOT, told} from './told.js';
+import {ROOT} from './told.js';
 
 const joined = source =>
   tokenize(source)
@@ -277,18 +276,6 @@ test('JSON is laid out as it is written', () => {
 }`,
   );
   assert.equal(jsonOf('{1}') ?? null, null);
-});
-
-test('files are read as the command line reads them', () => {
-  for (const {base64, read} of told) {
-    let here;
-    try {
-      here = decodeText(Buffer.from(base64, 'base64'), 'a.toml');
-    } catch (error) {
-      here = [error.code, error.params];
-    }
-    assert.deepEqual(here, read, base64);
-  }
 });
 
 test('a link to a moment leads to an earlier one, before which less was commanded', async () => {

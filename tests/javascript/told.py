@@ -5,7 +5,6 @@ A function for each file of tests.
 
 from __future__ import annotations
 
-import base64
 import json
 import random
 import tomllib
@@ -26,15 +25,12 @@ from app.quorum.published import PUBLISHED, TOLERANCES
 from app.sim.config import ClusterConfig, read_config
 from app.sim.delays import NAMES, read_delay
 from app.sim.describe import describe_services
-from app.sim.encoding import decode_text
-from app.sim.errors import Refused
 from app.sim.expectations import run_scenario
 from app.sim.previews import scenario_run
 from app.sim.scenario import shipped_scenario
 from app.sim.timeline import Timeline, plain_view
 from protocols.key_value import Command
 from protocols.quorum.ring import preference
-from tests.encodings import READ, REFUSED
 
 COMMANDS = (
     "load c1 40ms",
@@ -70,20 +66,6 @@ def trace() -> Any:
         line.execute(text)
         views.append(line.view())
     return {"views": views, "events": line.events(views[0]["seq"] + 1, line.head)}
-
-
-def panels() -> Any:
-    """Files as editors save them, whole and cut short, and what is read of each."""
-    samples = [*READ.values(), *(data for data, _, _ in REFUSED.values())]
-    samples += [data[:-1] for data in samples]
-    return [{"base64": base64.b64encode(data).decode(), "read": read(data)} for data in samples]
-
-
-def read(data: bytes) -> Any:
-    try:
-        return decode_text(data, "a.toml")
-    except Refused as refused:
-        return [refused.code, refused.params]
 
 
 def situation() -> Any:

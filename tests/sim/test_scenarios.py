@@ -264,9 +264,7 @@ def test_a_file_as_an_editor_saved_it(simulate: Simulate, tmp_path: Path) -> Non
     path.write_bytes(text.encode("gbk"))
     assert simulate(path, "--quiet")[0] == 0
     path.write_bytes(text.replace("两个节点", "clé").encode("cp1252"))
-    status, _, err = simulate(path)
-    assert status == 2
-    assert "probably Windows-1252" in err
+    assert simulate(path, "--quiet")[0] == 0
 
 
 def test_a_file_can_come_through_a_pipe(simulate: Simulate, monkeypatch: pytest.MonkeyPatch) -> None:

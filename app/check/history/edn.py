@@ -1,71 +1,52 @@
-"""EDN, the notation of Clojure, as far as histories use it (https://github.com/edn-format/edn)."""
+"""EDN, the notation of Clojure (https://github.com/edn-format/edn), read as the values that JSON has."""
 
 from __future__ import annotations
 
-import json
 import re
+from collections.abc import Mapping, Sequence, Set
+from decimal import Decimal
 from typing import Any
 
-TOKEN = re.compile(
-    r'[\s,]+|;[^\n]*|(#?[{(\[]|[)}\]])|("(?:[^"\\]|\\.)*")|(#[\w.\-/]+)|([^\s,()\[\]{}";#][^\s,()\[\]{}";]*)'
-)
-PLAIN = {"nil": None, "true": True, "false": False}
-CLOSED_BY = {"{": "}", "#{": "}", "[": "]", "(": ")"}
+TAG = re.compile(r"#([a-zA-Z][^\s,()\[\]{}\";]*)")
+POSITION = re.compile(r"(?:lexpos |^LexToken\(.*,(?=\d+\)$))(\d+)", re.DOTALL)
+"""Where edn-format's message has the place of a mistake."""
 
 
 class NoEdn(ValueError):
-    """The text is not EDN; says on which line."""
+    """The text is not EDN."""
 
 
-def read_edn(text: str) -> list[tuple[int, Any]]:
-    """Return every value of the text with the line on which it begins. Keywords become texts without their
-    colon, maps dictionaries, other collections lists; a tagged value is told without its tag. Raises NoEdn.
-    """
-    found: list[tuple[int, Any]] = []
-    open_: list[tuple[str, list[Any]]] = []
-    at, line, began = 0, 1, 1
-    while at < len(text):
-        match = TOKEN.match(text, at)
-        if match is None:
-            raise NoEdn(f"line {line}: {text[at : at + 20]!r}")
-        bracket, string, _, plain = match.groups()
-        if bracket in CLOSED_BY:
-            began = began if open_ else line
-            open_.append((bracket, []))
-        elif bracket or string or plain:
-            try:
-                value = (
-                    _close_bracket(open_, bracket)
-                    if bracket
-                    else json.loads(string)
-                    if string
-                    else _atom(plain)
-                )
-            except (ValueError, TypeError, IndexError):
-                raise NoEdn(f"line {line}: {match[0][:20]!r}") from None
-            if open_:
-                open_[-1][1].append(value)
-            else:
-                found.append((began if bracket else line, value))
-        line += match[0].count("\n")
-        at = match.end()
-    if open_:
-        raise NoEdn(f"line {line}: {CLOSED_BY[open_[-1][0]]!r} is missing")
-    return found
+def read_edn(text: str) -> list[Any]:
+    """Return the values of the text. Keywords become texts without their colon, maps dictionaries, and other
+    collections lists; a tagged value loses its tag. Raises NoEdn, which names the line if that is known."""
+    import edn_format  # the browser's Python does not have it
+
+    for tag in set(TAG.findall(text)):
+        edn_format.add_tag(tag, lambda value: value)
+    try:
+        return list(map(_plain, edn_format.loads_all(text.replace("\r", " "), write_ply_tables=False)))
+    except (
+        ValueError,
+        TypeError,
+        AttributeError,
+        ArithmeticError,
+        NotImplementedError,
+        RecursionError,
+    ) as error:
+        if found := POSITION.search(str(error)):
+            at = int(found[1])
+            line = text.count("\n", 0, at) + 1
+            raise NoEdn(f"line {line}: {text[at : at + 20]!r}") from None
+        raise NoEdn(str(error).replace("EOF Reached", "a closing bracket is missing")) from None
 
 
-def _close_bracket(open_: list[tuple[str, list[Any]]], bracket: str) -> Any:
-    opened, items = open_.pop()
-    if CLOSED_BY[opened] != bracket:
-        raise ValueError(bracket)
-    return dict(zip(items[::2], items[1::2], strict=True)) if opened == "{" else items
-
-
-def _atom(text: str) -> Any:
-    if text in PLAIN:
-        return PLAIN[text]
-    if re.fullmatch(r"[+-]?\d+[NM]?", text):
-        return int(text.rstrip("NM"))
-    if re.fullmatch(r"[+-]?\d+(\.\d*)?([eE][+-]?\d+)?M?", text):
-        return float(text.rstrip("M"))
-    return text.removeprefix(":")
+def _plain(value: Any) -> Any:
+    if value is None or isinstance(value, str | int | float):
+        return value
+    if hasattr(value, "name"):  # a keyword or a symbol
+        return value.name
+    if isinstance(value, Mapping):
+        return {str(_plain(key)): _plain(it) for key, it in value.items()}
+    if isinstance(value, Sequence | Set):
+        return list(map(_plain, value))
+    return float(value) if isinstance(value, Decimal) else str(value)

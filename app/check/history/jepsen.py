@@ -8,12 +8,13 @@ has a `:key` instead, and texts as values: a key that was never written holds ""
 from __future__ import annotations
 
 import re
+from bisect import bisect_left
 from collections.abc import Iterator
 from typing import Any
 
 from msgspec import UNSET
 
-from app.check.history.edn import NoEdn, read_edn
+from app.check.history.edn import read_edn
 from app.check.history.lines import Call, Fail, Lines, Return, Unknown
 from app.sim.errors import Refused, find
 
@@ -33,21 +34,40 @@ ONE_KEY = "register"
 
 def logged_operations(text: str) -> list[tuple[int, Any]]:
     """Return the operations of a log, with the numbers of their lines. Other lines do not count."""
-    found = []
-    for number, line in enumerate(text.split("\n"), start=1):
-        match = LOGGED.search(line.rstrip())
-        if match is not None:
-            process, kind, f, rest = match.groups()
-            rest = rest if kind in ("invoke", "ok") else None  # of the others it says what went wrong
-            try:
-                values = read_edn(rest or "nil")
-            except NoEdn as error:
-                raise Refused(
-                    "history-line", number=number, what=Refused("history-edn", what=error)
-                ) from None
-            told = values[0][1] if values else None
-            found.append((number, {"process": _number(process), "type": kind, "f": f, "value": told}))
-    return found
+    lines = enumerate(text.split("\n"), start=1)
+    found = {number: match.groups() for number, line in lines if (match := LOGGED.search(line.rstrip()))}
+    # After :fail and :info, the rest of the line says what went wrong.
+    texts = {
+        number: rest for number, (_, kind, _, rest) in found.items() if rest and kind in ("invoke", "ok")
+    }
+    values = _read_values(texts) if texts else {}
+    return [
+        (number, {"process": _number(process), "type": kind, "f": f, "value": values.get(number)})
+        for number, (process, kind, f, _) in found.items()
+    ]
+
+
+def _read_values(texts: dict[int, str]) -> dict[int, Any]:
+    """Return the first EDN value of each text, by the number of its line. Raises Refused."""
+    different = list(dict.fromkeys(texts.values()))
+    values = _first_values(different)
+    if values is None:
+        at = bisect_left(range(len(different)), True, key=lambda n: not _first_values(different[: n + 1]))
+        number = next(number for number, it in texts.items() if it == different[at])
+        raise Refused(
+            "history-line", number=number, what=Refused("history-edn", what=repr(different[at][:20]))
+        )
+    return {number: values[it] for number, it in texts.items()}
+
+
+def _first_values(texts: list[str]) -> dict[str, Any] | None:
+    """Return the first value of each text, or None if one is not EDN. All are read in one call, because each
+    call builds a parser."""
+    try:
+        vectors = read_edn("".join(f"[{it}\n nil]" for it in texts))
+        return {it: vector[0] for it, vector in zip(texts, vectors, strict=True)}
+    except (ValueError, LookupError):
+        return None
 
 
 def _number(process: str) -> int | str:

@@ -141,14 +141,15 @@ def edn_entries(text: str) -> tuple[str, list[tuple[int, Any]]]:
     """Return the values of the text with their places, which are lines where each value has one of its
     own."""
     try:
-        found = read_edn(text)
+        values = read_edn(text)
     except NoEdn as error:
         raise Refused("history-edn", what=str(error)) from None
-    if len(found) == 1 and isinstance(found[0][1], list):
-        return "entries", list(enumerate(found[0][1], start=1))
-    if len({line for line, _ in found}) < len(found):
-        return "entries", list(enumerate((value for _, value in found), start=1))
-    return "lines", found
+    if len(values) == 1 and isinstance(values[0], list):
+        return "entries", list(enumerate(values[0], start=1))
+    starts = [number for number, line in _lines(text) if line.startswith(("{", "#"))]
+    if len(starts) != len(values):
+        return "entries", list(enumerate(values, start=1))
+    return "lines", list(zip(starts, values, strict=True))
 
 
 def _object(number: int, line: str) -> Any:

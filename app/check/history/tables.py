@@ -8,6 +8,8 @@ from collections.abc import Iterator
 from io import StringIO
 from typing import Any
 
+from app.sim.separators import sniff_separator
+
 COLUMNS = {"type", "process"}
 """What a table of calls and returns has at least."""
 WORDS = {"": None, "True": True, "False": False, "true": True, "false": False}
@@ -22,8 +24,10 @@ def read_plainly(text: str) -> Any:
 def rows_in(text: str) -> list[dict[str, Any]] | None:
     """Return the rows if the text is a table: CSV, or one JSON object that has it column by column, or by the
     numbers of its rows. None if it is something else."""
-    if set(text.partition("\n")[0].strip().replace('"', "").split(",")) >= COLUMNS:
-        return [{name: _cell(value) for name, value in row.items() if name} for row in _csv(text)]
+    header = text.partition("\n")[0]
+    separator = sniff_separator([header], "\t;,") or ","
+    if set(header.strip().replace('"', "").split(separator)) >= COLUMNS:
+        return [{name: _cell(value) for name, value in row.items() if name} for row in _csv(text, separator)]
     if not text.lstrip().startswith("{"):
         return None
     try:
@@ -33,8 +37,8 @@ def rows_in(text: str) -> list[dict[str, Any]] | None:
     return _rows_of(table) if isinstance(table, dict) else None
 
 
-def _csv(text: str) -> Iterator[dict[str, Any]]:
-    for row in csv.DictReader(StringIO(text)):
+def _csv(text: str, separator: str) -> Iterator[dict[str, Any]]:
+    for row in csv.DictReader(StringIO(text), delimiter=separator):
         yield {name: value for name, value in row.items() if isinstance(value, str)}
 
 

@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from app.operate.configs.ensemble import Member, Remark
 from app.operate.configs.measured import read_measured
 from app.sim.errors import Refused
+from app.sim.separators import sniff_separator
 
 MOST_ROWS, LONGEST_LINE = 400, 20_000
 LONGEST = 600_000
@@ -85,11 +86,9 @@ def _cells(line: str, number: int) -> list[str]:
         return []
     line = _ARROW.sub(" ", line)
     decimal = re.search(r"\s", line) and not re.search(r"(?<!\d),|,(?!\d)|,\d+[.,]\d", line)
-    for sign in ("|", "\t", ";", "" if decimal else ","):
-        if sign and sign in line:
-            line = line.strip().strip("|") if sign == "|" else line
-            parts = next(csv.reader([line], delimiter=sign, skipinitialspace=True))
-            return [_clean_cell(part) for part in parts]
+    if sign := sniff_separator([line], "|\t;" if decimal else "|\t;,"):
+        line = line.strip().strip("|") if sign == "|" else line
+        return [_clean_cell(part) for part in next(csv.reader([line], delimiter=sign, skipinitialspace=True))]
     line = re.sub(rf"(?<=\d)\s+(?={_UNIT})", "", line, flags=re.IGNORECASE)
     parts = [_clean_cell(part) for part in line.split() if part != "="]
     if len(parts) == 4 and parts[1] in _JOINS and not (_is_time(parts[2]) or _EMPTY.fullmatch(parts[2])):

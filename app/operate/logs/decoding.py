@@ -7,22 +7,20 @@ import re
 
 from app.operate.logs.exports import find_export
 from app.operate.logs.pace import CLOCK
+from app.sim.encoding import detect_encoding
 
 PARTIAL = re.compile(
     rb"^(\S+ std(?:out|err)) P ((?:.*\n\S+ std(?:out|err) P )*.*\n\S+ std(?:out|err) F .*)", re.M
 )
 """A line that a CRI runtime has written in parts."""
 JOINT = re.compile(rb"\n\S+ std(?:out|err) [PF] ")
-CONTROL = re.compile(rb"[\x00-\x08\x0e-\x1a\x1c-\x1f]")
-MAX_CONTROL_SHARE = 0.05
-"""Text has fewer control characters. In random bytes, their share is 0.1."""
 
 
 class Decoder:
     """A converter for one file, chosen by its first bytes."""
 
     def __init__(self, head: bytes) -> None:
-        encoding = _find_encoding(head)
+        encoding = detect_encoding(head) or "utf-8"  # zeros and control characters can be damage
         text = head.decode(encoding, "replace")
         self._export = find_export(text)
         self.is_export = self._export is not None
@@ -54,16 +52,4 @@ def is_binary(head: bytes) -> bool:
     """Return whether a file that begins like this is no text. A log that was truncated while it was open
     begins with zeros."""
     rest = head.lstrip(b"\0")
-    has_controls = len(CONTROL.findall(rest)) > MAX_CONTROL_SHARE * len(rest)
-    return has_controls and _find_encoding(head) == "utf-8" and not CLOCK.search(rest)
-
-
-def _find_encoding(head: bytes) -> str:
-    if head.startswith(codecs.BOM_UTF8):
-        return "utf-8-sig"
-    if head.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        return "utf-16"
-    even, odd = head[0:200:2].count(0), head[1:200:2].count(0)
-    if max(even, odd) > 50 and not min(even, odd):
-        return "utf-16-be" if even else "utf-16-le"
-    return "utf-8"
+    return detect_encoding(rest) is None and not CLOCK.search(rest)

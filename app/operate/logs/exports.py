@@ -9,9 +9,10 @@ from collections.abc import Iterator, Sequence
 from typing import Any, Protocol
 
 from app.operate.logs.wrapping import LABEL, MESSAGE, NO_NAME, POD, TIME
+from app.sim.separators import sniff_separator
 
 OPEN = "[{, \t\r\n"
-SEPARATORS = ",;\t|"
+SEPARATORS = "\t;,|"
 HIGHEST = 8
 """The names of the columns are no further below."""
 KNOWN = {name.lower(): name for name in reversed((*MESSAGE, *TIME, *LABEL))} | {
@@ -172,9 +173,9 @@ def find_export(beginning: str) -> Export | None:
 
 def _find_table(lines: Sequence[str]) -> Table | None:
     for above, line in enumerate(lines):
-        for separator in SEPARATORS:
+        if separator := sniff_separator([line], SEPARATORS):
             names = [_name_column(name).rpartition(".")[2] for name in line.split(separator)]
-            if len(names) > 1 and {*names} & {*MESSAGE} and {*names} & {*TIME}:
+            if {*names} & {*MESSAGE} and {*names} & {*TIME}:
                 return Table(separator, above)
     return None
 

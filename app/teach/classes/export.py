@@ -80,8 +80,9 @@ def answers_table(state: ClassState, lang: Lang) -> Table:
                     _title(q, lang),
                 ]
                 said_at = _time(q.times[vote - 1][person])
-                given = homework.response_text(q.practice.answers[person]) if q.practice else value
-                rows.append([*about, vote, given, _words(q, person, value, lang), right, said_at])
+                words = _words(q, person, value, lang)
+                given = homework.response_text(q.practice.answers[person]) if q.practice else words
+                rows.append([*about, vote, given, words, right, said_at])
     for p in state.students:
         about = [said["attendance"], p.id, p.name, _time(p.joined)]
         rows.append([*about, "", "", "", _time(p.last), "", "", ""])
@@ -166,6 +167,11 @@ def _words(q: Question, person: str, value: str | None, lang: Lang) -> object:
         return words_of(q.practice, person, lang)
     if q.kind == "number" and value.isdecimal() and value == str(int(value)):
         return int(value)
+    return answer_text(q, value)
+
+
+def answer_text(q: Question, value: str) -> str:
+    """Return the choice or the message itself, for an answer that is stored as its index or id."""
     return q.choices[int(value)] if q.kind == "choices" else q.messages.get(value, value)
 
 

@@ -8,7 +8,7 @@ from typing import Any
 import msgspec
 
 from app.storage.database import Database
-from app.teach.classes.export import as_json
+from app.teach.classes.export import answer_text, as_json
 from app.teach.classes.registry import Classes
 from app.teach.classes.results import attempts_of
 from app.teach.classes.state import ClassState
@@ -80,12 +80,14 @@ async def export_student(
 
 def _work_in(state: ClassState, seat: str) -> dict[str, Any]:
     person = state.people[state.people[seat].merged_into or seat]
-    answers = ((question.text, question.last_answer(person.id)) for question in state.questions)
+    answers = ((question, question.last_answer(person.id)) for question in state.questions)
     return {
         "name": person.name,
         "joined": person.joined,
         "left": person.last,
-        "answers": [{"question": text, "answer": answer} for text, answer in answers if answer is not None],
+        "answers": [
+            {"question": q.text, "answer": answer_text(q, it)} for q, it in answers if it is not None
+        ],
         "attempts": attempts_of(state).get(person.id, []),
         "written": [it.text for it in state.written if it.person == person.id],
     }

@@ -12,7 +12,8 @@ import msgspec
 
 from app.teach.courses.roster import refusal_for, rows_of
 from app.teach.courses.spreadsheets import Row, read_sheets
-from app.teach.courses.students import Student, name_key, number_key
+from app.teach.courses.student_numbers import number_key
+from app.teach.courses.students import Student, name_key
 
 MARK = re.compile(r"[0-9]{1,5}([.,][0-9]+)?")
 MAX_QUOTED_ROWS, MAX_QUOTED_CHARS = 20, 60

@@ -14,11 +14,11 @@ import msgspec
 from app.storage.database import Database, keep
 from app.storage.digest import digest
 from app.teach.courses.assignments import assignments_of, extension_of
+from app.teach.courses.student_numbers import number_key
 from app.teach.courses.students import (
     Student,
     check_room_for,
     mark_joined,
-    number_key,
     student_with,
     students_of,
 )

@@ -17,6 +17,7 @@ from app.teach.courses.roster_columns import (
     EMAIL,
     NAME_KINDS,
     ROUNDED,
+    WORDS,
     Columns,
     block_starts,
     cell_at,
@@ -27,13 +28,14 @@ from app.teach.courses.roster_columns import (
 )
 from app.teach.courses.roster_status import WITHDRAWN, is_status_heading, other_statuses
 from app.teach.courses.sheet_bounds import cell_name
-from app.teach.courses.spreadsheets import Row, Sheet, plain, read_sheets
-from app.teach.courses.students import MAX_NAME_CHARS, check_room_for, name_key, number_key
+from app.teach.courses.spreadsheets import MAX_TITLE_ROWS, Row, Sheet, plain, read_sheets
+from app.teach.courses.student_numbers import as_integer, number_key
+from app.teach.courses.students import MAX_NAME_CHARS, check_room_for, name_key
 
-MAX_TITLE_ROWS, PREVIEW_ROWS, MAX_IDENTIFIER_CHARS = 30, 5, 254
+PREVIEW_ROWS, MAX_IDENTIFIER_CHARS = 5, 254
 MIN_NUMBERED_ROWS, MAX_UNNUMBERED_SHARE = 4, 0.1
 """Rows without a number are unticked if at least 4 rows have one, and at most one row or 10 % lack it."""
-NO_IDENTIFIER = re.compile(r"[-–—]+|#(N/A|[A-Z/0]+[!?])")
+NO_IDENTIFIER = re.compile(r"[-–—]+|#?N/A|#[A-Z/0]+[!?]|NaN|NULL")
 NOT_PEOPLE = re.compile(r"points possible|student, test|test student|totals?|[合总共]计.*", re.IGNORECASE)
 
 Reason = Literal[
@@ -182,9 +184,17 @@ def rows_of(sheets: Sequence[Sheet]) -> list[Row]:
 
 def _filled_rows(sheet: Sheet) -> list[Numbered]:
     rows = [(at, cells) for at, row in enumerate(sheet.rows, 1) if any(cells := list(map(plain, row)))]
+    if sheet.separator == "," and _is_column_of_names([row for _, row in rows]):
+        return [(at, [", ".join(row)]) for at, row in rows]
     if all(len(row) == 1 for _, row in rows):
         return [(at, _split_line(row[0])) for at, row in rows]
     return rows
+
+
+def _is_column_of_names(rows: Sequence[Row]) -> bool:
+    """Return whether the only heading is that of the names, above lines such as `Lovelace, Ada`."""
+    is_name = (len(row) <= 2 and all(map(WORDS.fullmatch, row)) and not _is_header(row) for row in rows[1:])
+    return list(map(kind_of, rows[0] if rows else [])) == ["name"] and all(is_name)
 
 
 def _split_line(line: str) -> Row:
@@ -302,9 +312,9 @@ def _mark_unnumbered(lines: list[Line], places: Sequence[int]) -> None:
 
 
 def _identifier(cell: str) -> str:
-    """Return it as it is, but without a guard. Dashes and a spreadsheet's errors stand for none."""
+    """Return it as it is, but without a guard or a fraction. Dashes and a program's errors stand for none."""
     text = one_line(unicodedata.normalize("NFKC", cell), MAX_IDENTIFIER_CHARS)
-    return "" if NO_IDENTIFIER.fullmatch(text) else re.sub("^[#']", "", text)
+    return "" if NO_IDENTIFIER.fullmatch(text) else as_integer(re.sub("^[#']", "", text))
 
 
 def _entry(row: Row, columns: Columns) -> Entry:

@@ -10,6 +10,7 @@ from itertools import combinations
 import msgspec
 
 from app.teach.courses.spreadsheets import Row
+from app.teach.courses.student_numbers import as_integer, digits_of
 
 HEADINGS = {
     "name": r"(student|full|display)?name|students?|lastnamefirstname|(学生)?姓名|名字|学生|氏名"
@@ -28,6 +29,8 @@ HEADINGS = {
 NAME_KINDS = ("name", "given", "family")
 NUMBER = re.compile(r"@?[A-Za-z]{0,4}-?\d[\dA-Za-z-]{3,}")
 ROUNDED = re.compile(r"\d([.,]\d+)?E\+\d+", re.IGNORECASE)
+MAX_MARK_CHARS = 6
+"""85.125 is rather a mark than a number with a thousands separator."""
 EMAIL = re.compile(r"[^@\s]+@[^@\s]+\.[^@\s]+")
 WHOLE_OR_PART = ("name", "名字")
 """Beside a given or a family name, only the cells show whether such a column has the other part."""
@@ -60,6 +63,7 @@ def kind_of(heading: str) -> str:
 
 def is_number(cell: str) -> bool:
     text = unicodedata.normalize("NFKC", cell)
+    text = digits_of(text) if len(text) > MAX_MARK_CHARS else text
     return bool(NUMBER.fullmatch(text) or ROUNDED.fullmatch(text))
 
 
@@ -139,7 +143,7 @@ def _columns_by_content(rows: Sequence[Row]) -> Columns:
     def best(counts: list[int]) -> int | None:
         return counts.index(max(counts)) if max(counts) * 2 > len(rows) else None
 
-    rounded = (at for row in rows for at, cell in enumerate(row) if ROUNDED.fullmatch(cell))
+    rounded = (at for row in rows for at, cell in enumerate(row) if ROUNDED.fullmatch(as_integer(cell)))
     name = [words.index(max(words))]
     neighbours = [
         at for at in (name[0] + 1, name[0] - 1) if 0 <= at < len(words) and words[at] * 2 > len(rows)

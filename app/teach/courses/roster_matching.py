@@ -10,7 +10,8 @@ from msgspec.structs import asdict, replace
 from app.teach.courses.course import new_id
 from app.teach.courses.roster import Entry
 from app.teach.courses.roster_columns import ROUNDED, is_number
-from app.teach.courses.students import Student, name_key, number_key
+from app.teach.courses.student_numbers import number_key
+from app.teach.courses.students import Student, name_key
 
 Person = Entry | Student
 Key = Callable[[Person], str]

@@ -6,8 +6,8 @@ import csv
 import io
 import re
 from collections.abc import Collection, Sequence
-from contextlib import suppress
 
+from app.sim.encoding import detect_encoding
 from app.sim.errors import Refused
 from app.sim.xml_text import without_forbidden
 from app.teach.classes.export import Table
@@ -16,7 +16,6 @@ from app.teach.courses.sheet_formulas import Place, with_values
 from app.teach.courses.spreadsheets import XLS, ZIP, Sheet, decode, is_xlsx, open_xlsx
 
 Cells = dict[Place, str | float]
-ENCODINGS = ("utf-8-sig", "utf-8", "utf-16", "utf-16-le", "utf-16-be", "gb18030", "cp1252")
 SHEET_NAME = re.compile(r"[^][:*?/\\']{1,31}")
 
 
@@ -68,8 +67,7 @@ def _changed_text(data: bytes, text: str, sheet: Sheet, cells: Cells) -> bytes:
     out.write("".join(re.findall(r'^"?sep=."?(?=\s)', text)))
     lines = (row if any(it != "" for it in row) else [] for row in _rectangular(rows))
     csv.writer(out, delimiter=sheet.separator or ",").writerows(lines)
-    for encoding in ENCODINGS:
-        with suppress(UnicodeError):
-            if text.encode(encoding) == data:
-                return out.getvalue().encode(encoding)
-    return out.getvalue().encode("utf-8-sig")
+    try:
+        return out.getvalue().encode(detect_encoding(data) or "utf-8")
+    except UnicodeError:  # such as a Chinese heading in a Western file
+        return out.getvalue().encode("utf-8-sig")

@@ -10,8 +10,6 @@ import io
 import re
 import zipfile
 import zlib
-from codecs import BOM_UTF16_BE, BOM_UTF16_LE
-from collections import Counter
 from collections.abc import Iterable, Sequence
 from html.parser import HTMLParser
 from typing import Any
@@ -20,6 +18,7 @@ import msgspec
 
 from app.sim.encoding import decode_text
 from app.sim.errors import Refused
+from app.sim.separators import sniff_separator
 from app.teach.courses.sheet_bounds import (
     LAST_ROW,
     MAX_COLUMNS,
@@ -33,12 +32,13 @@ from app.teach.courses.sheet_formulas import without_value
 
 ZIP, XLS = b"PK\x03\x04", b"\xd0\xcf\x11\xe0"
 SEPARATORS = "\t;,|，；"
+STAND_INS = "\t;,|\x1e\x1f"
+"""The same for csv.Sniffer, which counts only ASCII characters."""
+MAX_TITLE_ROWS = 30
 MAX_ROWS = 5_000
 """Rows that are not empty, in all sheets."""
 EXACT_DIGITS = 15
 """A spreadsheet rounds longer numbers."""
-NOT_WESTERN = re.compile(r"[^\x00-\x7f]{4}|[^\x00-\x7fÀ-ÖØ-öø-ÿŒœŠšŽžŸ‘’“”„–—…«»°ºª´·€\xa0]")
-"""What text in another encoding looks like in Windows-1252."""
 GUARD = re.compile(r"""^="(.*)"$|^'(?=\d|\S*\d\S*$)|^#(?=\S*\d[\w-]*$)""")
 
 Row = list[str]
@@ -88,15 +88,10 @@ def plain(cell: str) -> str:
 
 def decode(data: bytes) -> str:
     """Return a file's text. Raises Refused."""
-    if data.count(0) * 20 < len(data) and not data.startswith((BOM_UTF16_LE, BOM_UTF16_BE)):
-        data = data.replace(b"\0", b"")  # a few are padding, and no sign of UTF-16
     try:
         return decode_text(data, "roster")
-    except Refused as refused:
-        text = data.decode("cp1252", "replace")
-        if refused.code != "file-encoding" or NOT_WESTERN.search(text):
-            raise Refused("roster-encoding") from None
-        return text
+    except Refused:
+        raise Refused("roster-file") from None
 
 
 # -- text ----------------------------------------------------------------------------------------------------
@@ -109,24 +104,25 @@ def _read_text(text: str) -> Sheet:
         lines.pop()
     # A quote that is never closed would take all following rows into its cell.
     records = [[line] for line in lines] if text.count('"') % 2 else [lines]
-    try:
-        tables = {
-            separator: [
+    for separator in _likely_separators([line for line in lines if line.strip()]):
+        try:
+            rows = [
                 row for it in records for row in csv.reader(it, delimiter=separator, skipinitialspace=True)
             ]
-            for separator in SEPARATORS
-        }
-    except csv.Error:
-        raise Refused("roster-file") from None
-    best = max(tables, key=lambda separator: _count_regular(tables[separator]))
-    if _count_regular(tables[best]) * 2 > sum(map(any, tables[best])):
-        return Sheet("", tables[best], best)
+        except csv.Error:
+            raise Refused("roster-file") from None
+        if sum(len(row) > 1 for row in rows if any(row)) * 2 > sum(map(any, rows)):
+            return Sheet("", rows, separator)
     return Sheet("", [[line.strip()] for line in lines])
 
 
-def _count_regular(rows: list[Row]) -> int:
-    """Return how many rows have the commonest number of columns, if that is more than one."""
-    return max(Counter(len(row) for row in rows if len(row) > 1 and any(row)).values(), default=0)
+def _likely_separators(lines: Sequence[str]) -> list[str]:
+    """Return what csv.Sniffer finds in the first lines, and first what the next two lines confirm. It needs
+    equal rows, so it would find nothing in a whole file that has a title, a footer or a short row."""
+    top = [line.translate(str.maketrans(SEPARATORS, STAND_INS)) for line in lines[: MAX_TITLE_ROWS + 2]]
+    found = {at: it for at, line in enumerate(top) if (it := sniff_separator([line], STAND_INS))}
+    confirmed = [it for at, it in found.items() if sniff_separator(top[at : at + 3], it)]
+    return [SEPARATORS[STAND_INS.index(it)] for it in dict.fromkeys([*confirmed, *found.values()])]
 
 
 class _Tables(HTMLParser):

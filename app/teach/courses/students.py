@@ -7,6 +7,7 @@ import unicodedata
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 from difflib import SequenceMatcher
+from typing import Any
 
 import msgspec
 from msgspec.structs import replace
@@ -18,6 +19,7 @@ from app.storage.digest import digest
 from app.teach.classes.wording import one_line
 from app.teach.courses.course import Course, new_id, new_token
 from app.teach.courses.outside_marks import merge_marks
+from app.teach.courses.student_numbers import as_integer, number_key
 
 UMLAUTS = str.maketrans({"ä": "ae", "ö": "oe", "ü": "ue", "ø": "oe", "å": "aa"})
 STROKES = str.maketrans("øłđı", "oldi")
@@ -72,21 +74,24 @@ def _keyboard_forms(key: str) -> set[str]:
     return set(map(name_key, plain))
 
 
-def number_key(number: str) -> str:
-    """Return what is equal for a number with and without leading zeros, which spreadsheets drop, and with and
-    without a sign before it, which students don't type."""
-    return comparison_key(number).replace(" ", "").lstrip("#@0")
+def _stored_student(row: Sequence[Any]) -> Student:
+    """Return the student of a row. Rosters may have been stored with numbers such as 20240001.0, which
+    platforms would not know."""
+    it = Student(*row)
+    return replace(
+        it, number=as_integer(it.number), login=as_integer(it.login), canvas_id=as_integer(it.canvas_id)
+    )
 
 
 async def students_of(db: Database, course: str) -> list[Student]:
     rows = await db.read(f"SELECT {COLUMNS} FROM course_student WHERE course = ?", course)
-    return sorted((Student(*row) for row in rows), key=lambda it: (it.name.casefold(), it.number, it.id))
+    return sorted(map(_stored_student, rows), key=lambda it: (it.name.casefold(), it.number, it.id))
 
 
 async def find_student(db: Database, course: str, id: str) -> Student:
     """Return the student. Raises Refused if the course has none with that id."""
     for row in await db.read(f"SELECT {COLUMNS} FROM course_student WHERE course = ? AND id = ?", course, id):
-        return Student(*row)
+        return _stored_student(row)
     raise Refused("unknown-student")
 
 
@@ -96,7 +101,7 @@ async def student_with(db: Database, course: str, token: str) -> Student | None:
         " AND id = (SELECT student FROM course_key WHERE course = ? AND key = ?)"
     )
     rows = await db.read(query, course, course, digest(token)) if token else []
-    return next((Student(*row) for row in rows), None)
+    return next(map(_stored_student, rows), None)
 
 
 async def count_students(db: Database, course: str) -> int:

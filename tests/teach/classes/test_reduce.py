@@ -534,10 +534,8 @@ def test_what_is_taken_away_has_everything_and_no_formulas() -> None:
     )
     assert answers_csv(state, "zh").splitlines()[1].startswith("回答,p1,")
     rows = answers_csv(state, "en").splitlines()
-    assert (
-        rows[1]
-        == "answer,p1,'=1+1,1970-01-01T00:00:01+00:00,q1,Who wins?,1,2,nobody,yes,1970-01-01T00:00:05+00:00"
-    )
+    asked, answered = "1970-01-01T00:00:01+00:00", "1970-01-01T00:00:05+00:00"
+    assert rows[1] == f"answer,p1,'=1+1,{asked},q1,Who wins?,1,nobody,nobody,yes,{answered}"
     assert [row.partition(",")[0] for row in rows[2:]] == ["attendance", "written"]
     assert "'@why" in rows[3]
     taken = as_json(state)

@@ -351,7 +351,13 @@ class WholeClass:
         ]
         answers, students = (list(csv.DictReader(io.StringIO(text.lstrip("\ufeff")))) for _, text in sheets)
         kept = {(row["person"], row["question"]): row["answer"] for row in answers if row["what"] == "answer"}
-        said = {(s.you["id"], question): value for s in self.students for question, value in s.said.items()}
+        _, exported = await http(self.port, f"{base}/answers.json", None, self.lead.cookie)
+        words = {
+            q["id"]: {str(index): it for index, it in enumerate(q["choices"]) if q["kind"] == "choices"}
+            | q["messages"]
+            for q in json.loads(exported)["questions"]
+        }
+        said = {(s.you["id"], q): words[q].get(it, it) for s in self.students for q, it in s.said.items()}
         rows = {row["person"]: row for row in students}
         self.found |= {
             "answers": len(said),

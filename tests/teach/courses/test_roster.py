@@ -124,6 +124,15 @@ FORMS = {
         "Name,ID\n't Hart,'A1001\nBob,#N/A\nCy,'@1002",
         [("'t Hart", "A1001"), ("Bob", ""), ("Cy", "@1002")],
     ),
+    "a column of names with commas": (
+        "Name\nLovelace, Ada\nRay, Bob",
+        [("Lovelace, Ada", ""), ("Ray, Bob", "")],
+    ),
+    "commas in the titles and in every row": (
+        "CS 425, autumn\nPrinted: Jan 5, 2026\nID;Name;Mark\n1001;Ray, Bob;7,5\n1002;Lee, Ann;6,5",
+        [("Ray, Bob", "1001"), ("Lee, Ann", "1002")],
+    ),
+    "semicolons in every row": (lines("{number},{name},A;B", LATIN, "ID,Name,Groups"), LATIN),
     "a formula": ("ID,Name\n1001,Ada\n1002,=1+1", [("Ada", "1001"), ("=1+1", "1002")]),
 }
 
@@ -259,7 +268,6 @@ BAD = {
         "2,02E+11;Ada\n2,02E+11;Bob",
         spreadsheet([HEAD, [2e17, "张三"]]),
     ],
-    "roster-encoding": ["ID,Name\n1001,Иван Петров".encode("cp1251")],
     "sheet-large": ["Ada\n" * 5_001],
     "course-full": ["\n".join(f"Student {n:04}x,{n:06}" for n in range(2_001))],
 }

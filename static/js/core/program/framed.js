@@ -61,6 +61,8 @@ export async function ask(url, init = {}) {
   const {pathname, search} = new URL(url, document.baseURI);
   const path = pathname.slice(BASE.length);
   if (!/^\/api\//.test(path)) return fetch(url, init);
+  // The frame has no network, so it cannot download the detector of encodings.
+  if (path === '/api/encoding') return (await import('./program.js')).application.ask(path, init);
   if (!shown.made && path.endsWith('/marks')) return jsonResponse([]);
   if (!shown.application || !(shown.made ?? (await shown.coming))) return jsonResponse({message: shown.recorded}, 503);
   return shown.application.ask(path + search, init);

@@ -3,11 +3,11 @@
 /** As it is before Pyodide is given another (python.js). */
 const load = globalThis.fetch.bind(globalThis);
 
-/** All that the program needs to start from its sources. @param {string} runtime its folder @param {string} program */
+/** All that the program needs to work without a network. @param {string} runtime its folder @param {string} program */
 export const filesOf = (runtime, program) => [program, ...RUNTIME_FILES.map(name => runtime + name)];
 
 const RUNTIME_FILES = [
-  ...['pyodide.js', 'pyodide.asm.js', 'library.zip', 'packages.zip.zst'],
+  ...['pyodide.js', 'pyodide.asm.js', 'library.zip', 'packages.zip.zst', 'chardet.zip'],
   ...['pyodide.asm', 'msgspec._core', 'pydantic_core._pydantic_core'].map(name => `${name}.wasm.gz`),
 ];
 
@@ -23,6 +23,16 @@ export async function fetchFile(url) {
   const response = await load(url);
   if (!response.ok) throw new Error(`${url}: ${response.status}`);
   return observe(response);
+}
+
+/** For Python, which waits for the file. @param {string} url */
+export function fetchBlocking(url) {
+  const request = new XMLHttpRequest();
+  request.open('GET', url, false);
+  request.responseType = 'arraybuffer';
+  request.send();
+  if (request.status !== 200) throw new Error(`${url}: ${request.status}`);
+  return new Uint8Array(request.response);
 }
 
 /** Static hosts compress no WebAssembly, so a site has it compressed. @param {string} url @returns {Promise<Response>} */

@@ -5,6 +5,7 @@
  */
 
 import {write} from './python.js';
+import {fetchBlocking} from './runtime.js';
 
 /** `head` is the size of what Pyodide writes before a snapshot's memory. Of the runtime's own memory `runs` are given, and the rest is as
  * it gives it itself, as `sum` proves. `files` are the sizes of files that are given, `program` those of the program's, `library` and
@@ -72,11 +73,11 @@ export function servedParts(coming, runtime, program) {
       for (const [begin, length] of plan.runs) heap.set(next(length), begin);
       for (const [path, length] of plan.files) files.push([path, next(length).slice()]);
       heap.fill(0, end);
-      addLazyFile(module.FS, '/lib/python314.zip', plan.library, () => load(library));
+      addLazyFile(module.FS, '/lib/python314.zip', plan.library, () => fetchBlocking(library));
       addLazyFile(module.FS, '/packages.zip', plan.packages, () =>
-        unpackPages(module, load(packages), plan.packages, unzst),
+        unpackPages(module, fetchBlocking(packages), plan.packages, unzst),
       );
-      const sources = makeOnce(() => filesOf(unpackPages(module, load(program), sizeOf(plan.program), unxz)));
+      const sources = makeOnce(() => filesOf(unpackPages(module, fetchBlocking(program), sizeOf(plan.program), unxz)));
       const given = new Map(plan.files);
       for (const [path, size] of plan.program)
         if (!given.has(path)) addLazyFile(module.FS, path, size, () => sources().get(path.slice(PROGRAM.length)));
@@ -156,14 +157,4 @@ function addLazyFile(FS, path, size, load) {
   const {node} = FS.lookupPath(path);
   node.usedBytes = size;
   Object.defineProperty(node, 'contents', {get: makeOnce(load)});
-}
-
-/** Python waits for it. @param {string} url */
-function load(url) {
-  const request = new XMLHttpRequest();
-  request.open('GET', url, false);
-  request.responseType = 'arraybuffer';
-  request.send();
-  if (request.status !== 200) throw new Error(`${url}: ${request.status}`);
-  return new Uint8Array(request.response);
 }

@@ -10,7 +10,7 @@ import {
   unpackProgram,
 } from './python.js';
 import {counter} from './progress.js';
-import {bytes, fetchFile, observeFiles, wasm} from './runtime.js';
+import {bytes, fetchBlocking, fetchFile, observeFiles, wasm} from './runtime.js';
 import {canUseSnapshot, servedParts} from './served.js';
 import {keepDownload, keepSnapshot, keptDownload, keptSnapshot} from './snapshot.js';
 import {keep, load} from './storage.js';
@@ -33,6 +33,8 @@ async function isQuick(probe) {
 
 /** What Python starts from. @param {Pick<Places, 'runtime'|'program'|'unpacks'>} places */
 function sourcesOf({runtime, program, unpacks}) {
+  // for app/site/fetched_chardet.py
+  Object.assign(self, {fetchRuntimeFile: (/** @type {string} */ name) => fetchBlocking(runtime + name)});
   const pyodide = Promise.all([import(`${runtime}pyodide.js`), import(`${runtime}pyodide.asm.js`)]);
   const file = (/** @type {string} */ url) => (url.endsWith('.wasm') ? wasm(url, unpacks) : fetchFile(url));
   const archives = async () => {

@@ -3,7 +3,7 @@
 import {live} from '../../../vendor/lit-html/directives/live.js';
 import {repeat} from '../../../vendor/lit-html/directives/repeat.js';
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
-import {pickedFile} from '../../core/textfile.js';
+import {base64Of, pickedFile} from '../../core/textfile.js';
 import {Unreadable} from '../../core/unreadable.js';
 import {onSubmit, onValue} from './page.js';
 
@@ -44,8 +44,7 @@ const countChanges = students => ({
 /** @param {File} file @returns {Promise<Source>} */
 export async function sourceOf(file) {
   if (file.size > MAX_FILE_MEGABYTES * 1e6) throw new Unreadable('teach-roster-size', {limit: MAX_FILE_MEGABYTES});
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  return {data: btoa(Array.from(bytes, byte => String.fromCharCode(byte)).join(''))};
+  return {data: await base64Of(file)};
 }
 
 export class RosterImport {
