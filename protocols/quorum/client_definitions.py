@@ -39,10 +39,19 @@ class Operation(NamedTuple):
 def overlap(history: Clients) -> bool:
     """If W + R > N, a read sees every write that ended before it began."""
     return all(
-        sees(history, read, write)
+        sees(history, read, write) or may_be_handed_off(history, write, read)
         for read, write in product(reads(history), writes(history))
         if write.ended < read.began and write.level + read.level > (read.n or history.options.n)
         if write.n == read.n and not (write.sloppy or read.sloppy)
+    )
+
+
+def may_be_handed_off(history: Clients, write: Operation, read: Operation) -> bool:
+    """Between the two, a sloppy write with a smaller N has begun, whose stand-ins delete their copies."""
+    n = write.n or history.options.n
+    return any(
+        x.op == "put" and x.key == write.key and x.sloppy and x.n < n and write.ended < x.began < read.began
+        for x in operations(history)
     )
 
 
@@ -177,11 +186,12 @@ def operations(history: Clients) -> list[Operation]:
     for time, (client, old, new) in enumerate(history.steps()):
         if new.answered > old.answered and (a := new.answers[-1]).outcome == "ok":
             versions = versions_of_put(a) if a.op == "put" else a.versions
-            n, sloppy = (a.policy.n, a.policy.sloppy) if a.policy else (0, False)
             found[client, a.serial] = found[client, a.serial]._replace(
-                ended=2 * time, level=a.level, versions=versions, n=n, sloppy=sloppy
+                ended=2 * time, level=a.level, versions=versions
             )
         if new.pending is not None:
-            c = new.pending.command
-            found.setdefault((client, c.serial), Operation(client, c.serial, c.op, c.key, 2 * time + 1))
+            c, policy = new.pending.command, new.pending.policy
+            n, sloppy = (policy.n, policy.sloppy) if policy else (0, False)
+            begun = Operation(client, c.serial, c.op, c.key, 2 * time + 1, n=n, sloppy=sloppy)
+            found.setdefault((client, c.serial), begun)
     return list(found.values())

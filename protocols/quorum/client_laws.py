@@ -14,7 +14,7 @@ from typing import Any, ClassVar, Self
 from protocols.law import Law, Table, Window
 from protocols.quorum import client_definitions as definitions
 from protocols.quorum.client_state import Asked, Outcome, QuorumClientState, versions_of_put
-from protocols.quorum.policy import OptionalPolicy
+from protocols.quorum.policy import OptionalPolicy, Policy
 from protocols.quorum.state import QuorumOptions, QuorumState, stored_versions
 from protocols.quorum.versions import Versions, includes, merge
 
@@ -76,7 +76,10 @@ class ClientLaw(Law[QuorumClientState]):
 
 class Overlap(ClientLaw):
     """Where W + R > N, a read includes every write that was over before it began (section 4.5). A sloppy
-    quorum promises nothing of the kind, and neither does a read with another N than the write."""
+    quorum promises nothing of the kind, and neither does a read with another N than the write.
+
+    A sloppy write also ends the promise for its key's earlier writes with a larger N: their replicas may now
+    be stand-ins, which delete their copies after the handoff."""
 
     id = "quorum-overlap"
     section = "§4.5"
@@ -94,7 +97,15 @@ class Overlap(ClientLaw):
         return None if options.sloppy else cls(options)
 
     def ask(self, client: str, asked: Asked) -> None:
-        self.begun[client] = self.finished.get(self.scope(asked.command.key, asked.policy), {})
+        key, policy = asked.command.key, asked.policy
+        if asked.command.op == "put" and policy and policy.sloppy:
+            self.finished = {it: done for it, done in self.finished.items() if not self.is_wider(it, policy)}
+        self.begun[client] = self.finished.get(self.scope(key, policy), {})
+
+    def is_wider(self, scope: Scope, policy: Policy) -> bool:
+        """Return whether `scope` is the policy's key with a larger N."""
+        key, n = (scope, self.options.n) if isinstance(scope, str) else scope[:2]
+        return key == policy.key and n > policy.n
 
     def judge_outcome(self, client: str, a: Outcome) -> Broken:
         if a.outcome != "ok":

@@ -13,13 +13,22 @@ def durable(history: History[QuorumState]) -> bool:
     now = dict(history.states())
     return all(
         has(history, now[node], work, version)
-        or (node in work.stood_in and has(history, now[work.stood_in[node]], work, version))
+        or any(has(history, now[home], work, version) for home in homes_of(history, node, work))
         for _, s in history.surviving_states()
         for work in operations(s)
         if work.phase != "read"
         for node in work.quorum
         for version in work.versions
     )
+
+
+def homes_of(history: History[QuorumState], node: str, work: Work) -> set[str]:
+    """The replicas to which a node may hand off what it has acknowledged. A replica has some only if it has
+    later become a stand-in, because the key's N was lowered."""
+    if node in work.stood_in:
+        return {work.stood_in[node]}
+    hints = [hint for name, s in history.states() if name == node for hint in s.hints]
+    return {hint.home for hint in hints if hint.key == work.command.key}
 
 
 def written(history: History[QuorumState]) -> bool:

@@ -10,7 +10,7 @@ from typing import Any, Self
 
 from protocols.law import Law, Table, Window
 from protocols.quorum import definitions
-from protocols.quorum.state import QuorumOptions, QuorumState, Work, stored_versions
+from protocols.quorum.state import Hint, QuorumOptions, QuorumState, Work, stored_versions
 from protocols.quorum.versions import Stamp, Version, Versions, covers, includes, merge
 
 Broken = dict[str, Any] | None
@@ -86,6 +86,8 @@ class Durable(Stores):
     def judge(self, node: str, s: QuorumState, before: Mapping[str, Any]) -> Broken:
         self.stores[node] = s.store
         concerned = {node: None} if "store" in before else {}
+        for hint in before.get("hints", ()):
+            self.allow_handoff(node, hint)
         for old, work in changed_work(s, before):
             if work.phase != "read":
                 known = old.quorum if old and old.phase == work.phase else ()
@@ -99,6 +101,12 @@ class Durable(Stores):
             if broken:
                 return broken
         return None
+
+    def allow_handoff(self, node: str, hint: Hint) -> None:
+        """Let a stand-in also hand off what it has acknowledged as a replica, when the key's N was larger."""
+        mine = self.promised.get(node, {})
+        kept = {stamp: (value, home or hint.home) for stamp, (value, home) in mine.get(hint.key, {}).items()}
+        self.promised[node] = {**mine, hint.key: kept}
 
     def promise(self, node: str, work: Work) -> None:
         key, mine = work.command.key, self.promised.get(node, {})

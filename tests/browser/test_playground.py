@@ -1,5 +1,6 @@
 """The NWR playground by mouse, thumb and keyboard. tests/visitors/test_playground.py has its runs."""
 
+import re
 from itertools import combinations
 from typing import Any
 
@@ -7,13 +8,16 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import OpenPage, Room
+from tests.browser.hands import STEP_PACE
 from tests.browser.held import on_lesson, on_room
-from tests.browser.pages import QUIET, barriers, skip_to_result
+from tests.browser.pages import QUIET, barriers, from_menu, skip_to_result
 from tests.browser.sizes import LAPTOP, PHONE, PHONES, Size
+from tests.browser.test_released_experiments import read_until
 from tests.serving import Served
 from tests.sweeping import sampled
 
 WRITER, READER, FORMULA = ".row-client.w", ".row-client.r", ".row-formula"
+REPAIR = "[data-action='invitation.quorum.repair-replicas']"
 
 
 def playground(open_page: OpenPage, served: Served, setting: str = "5,2,2", **options: Any) -> Page:
@@ -135,9 +139,10 @@ def test_a_late_copy_is_released_by_touches_and_undo_takes_moves_back(
     page.get_by_role("button", name="Go on").click()
     expect(values).to_have_text(["42", "42", "0", "0", "42"])
     page.get_by_role("button", name="Lower N").click()
-    expect(values).to_have_text(["42"] * 4)
+    expect(page.locator(".row-server").last).to_have_attribute("data-tone", "spare")
+    expect(page.locator(FORMULA)).to_contain_text("2 + 2 ≤ 5 (")
     undo.click()
-    expect(values).to_have_text(["42", "42", "0", "0", "42"])
+    expect(page.locator(".row-server").last).to_have_attribute("data-tone", "new")
     page.locator("[data-set='n3 n4']").click()
     expect(page.locator(READER)).to_contain_text("?")
     skip_to_result(page)
@@ -146,6 +151,33 @@ def test_a_late_copy_is_released_by_touches_and_undo_takes_moves_back(
     expect(page.locator(READER)).not_to_contain_text("stale")
     page.locator("[data-action='invitation.quorum.write']").click()
     expect(values).to_have_text(["17", "17", "0", "0", "42"])
+
+
+def test_a_visitor_raises_n_and_repairs_and_undo_reload_and_a_link_agree(
+    open_page: OpenPage, served: Served
+) -> None:
+    room = Room(served, services=["quorum"], nodes=5)
+    page = open_page(room.viewer, size=LAPTOP, script=QUIET, motion="reduce")
+    values, repair = page.locator(".row-server .row-value"), page.locator(REPAIR)
+    write(page)
+    page.get_by_role("button", name="Raise N").click()
+    expect(values).to_have_text(["42", "42", "0", "∅"])
+    repair.press("Enter")
+    expect(values).to_have_text(["42"] * 4)
+    page.get_by_role("button", name="Undo").click()
+    expect(values).to_have_text(["42", "42", "0", "∅"])
+    page.reload()
+    expect(values).to_have_text(["42", "42", "0", "∅"])
+    repair.click()
+    expect(values).to_have_text(["42"] * 4)
+    from_menu(page, "Share")
+    field = page.locator("dialog textarea[readonly]").first
+    expect(field).to_have_value(re.compile("#"))
+    link = field.input_value().removeprefix(served.address)
+    other = open_page(link, size=LAPTOP, ready=False, script=QUIET + STEP_PACE, motion="reduce")
+    expect(other.locator(".what-if h2")).to_contain_text("N = 4")
+    read_until(other, "document.querySelector('.caption-words').textContent.includes('copies 42 to')")
+    expect(other.locator(".row-server .row-value")).to_have_text(["42"] * 4)
 
 
 @pytest.mark.slow
@@ -157,6 +189,12 @@ def test_a_class_sees_the_row_and_only_its_teacher_plays(open_page: OpenPage, se
     for page in others:
         expect(page.locator(FORMULA)).to_contain_text("2 + 2 ≤ 4")
         expect(page.locator(".playground button:enabled, .pg-handle:visible")).to_have_count(0)
+    held.lead.get_by_role("button", name="Raise N").click()
+    for page in others:
+        expect(page.locator(".row-server .row-value")).to_have_text(["0"] * 4 + ["∅"])
+    held.lead.locator(REPAIR).click()
+    for page in others:
+        expect(page.locator(".row-server .row-value")).to_have_text(["0"] * 5)
     taught = on_lesson(open_page, served, "pigeons", "pigeons")
     taught.begin()
     wall = taught.projector()

@@ -95,4 +95,10 @@ test('a move in the NWR playground is asked about by what its visitor chose', ()
     titleOf(levels(2), levels(1), write),
     'What if W = 1 and R = 2, and then Writer writes x=42 with late copies for n3?',
   );
+  const resize = n => `tell Writer policy x ${n} strict off on quorum & ${levels(2)}`;
+  const repair = 'tell Writer policy x 5 strict on & tell Writer read x 5 & tell Writer policy x 5 strict off';
+  assert.equal(
+    titleOf(resize(4), resize(5), repair),
+    'What if N = 5, W = 2 and R = 2, and then the replicas are repaired?',
+  );
 });

@@ -40,8 +40,10 @@ export class Picture {
     return some.filter(({id, s}) => is(s, id)).length;
   }
   option(name) {
-    const asked = this.clients.map(id => this.asks(id)).flatMap(s => (s.seen && (s.pending ?? s.answers?.at(-1))) || []);
-    const policy = asked.sort((a, b) => (a.at ?? a.asked) - (b.at ?? b.asked)).at(-1)?.policy; // of a quorum store's client
+    const requestOf = s => s.seen && (s.pending ?? s.answers?.at(-1)); // of a quorum store's client
+    const timeOf = s => requestOf(s).at ?? requestOf(s).asked;
+    const last = this.clients.map(id => this.asks(id)).filter(requestOf).sort((a, b) => timeOf(a) - timeOf(b)).at(-1);
+    const policy = last && requestOf(last).policy && last.policy;
     return policy?.[name] ?? this.lens.described.options?.[name];
   }
 }

@@ -83,6 +83,16 @@ def test_the_overlap_is_still_judged_under_a_policy() -> None:
     assert broken(line) == {"quorum-overlap"}
 
 
+@pytest.mark.parametrize("loss", [[], ["drop every Stored n4 -> n1"]], ids=["heard", "unheard"])
+def test_a_former_replica_that_stands_in_may_hand_its_copy_home(loss: list[str]) -> None:
+    line = run(
+        "tell c1 policy x 5 strict off", "tell c1 write x 1 5",
+        "tell c1 policy x 3 sloppy off", "crash n3", *loss, "request c1 put x 2 at n1", "restart n3",
+        "tell c1 policy x 5 strict off", "tell c1 route n4", "tell c1 read x 1",
+    )  # fmt: skip
+    assert (state(line, "c1").answers[-1].result, broken(line)) == (None, set())
+
+
 @pytest.mark.parametrize(
     ("order", "code"),
     [

@@ -1,9 +1,10 @@
-/** visitor.js with the NWR playground. The control `move` makes a move, `row` reports the picture as a notice, and `class`
- * lets the page believe that a class is watching. */
+/** visitor.js with the NWR playground. The control `move` makes a move, `commands` gives some as one, `row` reports
+ * the picture as a notice, and `class` lets the page believe that a class is watching. */
 
 import '../judge/theatre.js';
 import {Showing} from '../../static/js/core/showing.js';
 import {modelOf} from '../../static/js/figure/row/model.js';
+import {experiment} from '../../static/js/room/actions/common.js';
 import {Playground} from '../../static/js/room/playground/playground.js';
 import {allSets, coordinatorOf} from '../../static/js/room/playground/sets.js';
 
@@ -23,6 +24,7 @@ Showing.prototype.settle = function () {
     ctx.lenses.playground = new Playground(ctx);
     ctx.lenses.describe(ctx.lenses.services);
     ctx.actions.add({id: 'move', enabled: () => true, run: (_, move) => ctx.lenses.playground.play(() => move)});
+    ctx.actions.add({id: 'commands', enabled: () => true, run: (_, texts) => experiment(ctx, texts, {isUntimed: true})});
     ctx.actions.add({id: 'row', enabled: () => true, run: report});
     ctx.actions.add({id: 'class', enabled: () => true, run: () => (ctx.store.people.inClass = true)});
   }

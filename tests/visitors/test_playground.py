@@ -10,6 +10,9 @@ from typing import Any
 
 import pytest
 
+from protocols.quorum.client_state import versions_of_put
+from protocols.quorum.state import QuorumState
+from protocols.quorum.versions import includes_all
 from tests.sweeping import sampled
 from tests.visitors.test_invitations import enter
 from tests.visitors.visitors import Browser, Control, Visitor, browsing
@@ -107,35 +110,78 @@ def test_the_first_press_uses_the_key_that_is_shown_and_keeps_its_value(player: 
     assert {"read": "7", "w": "waits for 1", "r": "first 3", "repair": "repair is on"}.get(name, "42") in said
 
 
-@pytest.mark.ci
-def test_the_value_that_is_shown_outlasts_every_change_of_key(player: Player) -> None:
+def test_raising_n_adds_empty_replicas_and_repair_fills_them(player: Player) -> None:
     player.move(write=["n1", "n2"])
-    assert [it["version"] for it in player.row["servers"][:3]] == ["v2", "v2", "v1"]
-    assert "copies 42 to the key seats" in player.move(settings={"n": 4})
-    assert (player.values[:4], player.row["formula"]["w"]) == (["42"] * 4, 2)
-    player.move(write=["n3", "n4"])
-    assert "copies 17 to the key bill" in player.move(settings={"n": 3})
-    assert (player.row["settings"]["key"], player.values[:3]) == ("bill", ["17"] * 3)
-    assert "copies 17" in player.move(settings={"sloppy": True})
-    assert "It has the same value" in player.move(settings={"sloppy": False})
-    player.move(settings={"n": 4})
-    assert player.values[:4] == ["17"] * 4
+    assert "n4, n5 become replicas and start empty" in player.move(settings={"n": 5})
+    assert (player.row["settings"]["key"], player.values) == ("bill", ["42", "42", "7", "∅", "∅"])
+    assert player.row["clients"][0]["request"]["asked"] == ["n1", "n2", "n3"]
+    assert "found no value" in player.move(read=["n4", "n5"])
+    assert "copies 42 to n3, n4, n5" in player.press("repair-replicas")
+    assert (player.values, player.row["stale"]) == (["42"] * 5, [])
+    assert not player.row["settings"]["readRepair"]
+    assert "repair-replicas" not in player.visitor.page.names.values()
 
 
-@pytest.mark.parametrize("value", ["9", "it's"])
-def test_settings_before_the_first_write_keep_the_value_and_the_formula_follows(
-    player: Player, value: str
-) -> None:
-    player.act(control=("client.request", {"text": f'put bill "{value}"'}))
-    assert "copies" in player.move(settings={"n": 5})
-    player.move(settings={"w": 4})
-    assert (player.values, player.row["formula"]) == ([value] * 5, {"n": 5, "w": 4, "r": 2, "note": ""})
+@pytest.mark.parametrize("change", [{"n": 4}, {"n": 2}, {"sloppy": True}], ids=str)
+def test_no_setting_or_repair_brings_a_value_back_from_a_crashed_server(player: Player, change: Any) -> None:
+    player.move(settings={"w": 1}, write=["n1"])
+    player.act(control=("node.click", "n1"))
+    player.move(settings=change)
+    if "repair-replicas" in player.visitor.page.names.values():
+        player.press("repair-replicas")
+    assert [it["id"] for it in player.row["servers"] if it["value"] == "42"] == ["n1"]
+
+
+def test_after_lowering_n_a_read_is_compared_with_the_n_of_the_write(player: Player) -> None:
+    player.move(settings={"n": 5}, write=["n4", "n5"])
+    assert "No replica has that value" in player.move(settings={"n": 3})
+    assert player.values == ["7", "7", "7", "42", "42"]
+    said = player.move(read=["n1", "n2"])
+    assert "used N = 5, and 2+2 ≤ 5" in said
+    assert "stale" in said
+    assert player.row["formula"] == {"n": 5, "w": 2, "r": 2, "note": "last write’s N"}
+    assert "with whatever it holds" in player.move(settings={"n": 4})
+    assert player.row["clients"][1]["title"] == "Reader"
+    player.press("deliver-late")
+    assert player.values == ["42"] * 5
+
+
+def test_a_larger_w_promises_nothing_for_a_value_from_before_n_was_raised(player: Player) -> None:
+    player.move(resets=True)
+    player.move(settings={"n": 5, "w": 4})
+    assert player.row["stale"] == [["n4", "n5"]]
+    assert player.row["formula"] == {"n": 5, "w": 3, "r": 2, "note": "last write’s W"}
+
+
+@pytest.mark.parametrize(("n", "write"), sampled([(1, ["n1"]), (5, ["n4", "n5"])], [(1, ["n1"])]))
+def test_the_rooms_own_client_keeps_its_n(player: Player, n: int, write: list[str]) -> None:
+    player.move(settings={"n": n}, write=write)
+    if n > 1:
+        player.visitor.room.command("heal", None)
+    said = player.act(control=("client.request", {"text": "put bill 9"}))
+    assert "N = 3" in said
+    assert "stand-in" not in said
+
+
+@pytest.mark.ci
+def test_a_run_in_which_each_n_has_its_own_key_is_told_truly_and_goes_on(player: Player) -> None:
+    """Release 1.4 gave these commands for *Raise N*, and its links and rooms have them."""
+    player.move(write=["n1", "n2"])
+    orders = ["Writer policy seats 4 strict off", "Reader policy seats 4 strict off", "Writer route n1"]
+    texts = [
+        "allow every StoreRequest n1 -> n3",
+        *(f"tell {it}" for it in [*orders, "Writer write seats 42 2"]),
+    ]
+    said = player.act(control=("commands", [f"{text} on quorum" for text in texts]))
+    assert "copies 42 to another key, seats" in said
+    player.move(settings={"n": 5})
+    assert (player.row["settings"]["key"], player.values) == ("seats", ["42"] * 4 + ["∅"])
 
 
 def test_a_result_is_drawn_only_with_the_values_that_gave_it(player: Player) -> None:
     player.move(settings={"n": 5}, write=["n1", "n2"])
     player.move(read=["n4", "n5"])
-    assert player.row["clients"][1]["title"] == "Reader got 0: stale"
+    assert player.row["clients"][1]["title"] == "Reader got ∅: stale"
     player.press("deliver-late")
     reader = player.row["clients"][1]
     assert (player.values, reader["title"], "request" in reader) == (["42"] * 5, "Reader", False)
@@ -188,12 +234,12 @@ def test_a_finished_write_keeps_its_w_and_its_replicas(player: Player) -> None:
     player.move(settings={"n": 5}, write=["n1", "n2"])
     assert "The last one used W = 2" in player.move(settings={"w": 4})
     player.act(control=("node.click", "n1"))
-    assert "stale" in player.move(read=["n4", "n5"])
+    assert "without the last confirmed write" in player.move(read=["n4", "n5"])
     row = player.row
     assert (row["formula"]["w"], row["overlap"]) == (2, [])
     assert row["clients"][0]["request"]["quorum"] == ["n1", "n2"]
     player.move(settings={"n": 2})
-    assert player.values == ["∅", "42", "", "", ""]
+    assert player.values == ["42", "42", "7", "", ""]
 
 
 def test_each_cure_is_explained_and_tried_in_the_worst_case(player: Player) -> None:
@@ -203,21 +249,35 @@ def test_each_cure_is_explained_and_tried_in_the_worst_case(player: Player) -> N
     assert "the read overlaps the last confirmed write" in player.press("read")
     player.move(settings={"w": 2, "r": 2})
     assert [it["aim"] for it in player.row["clients"]] == [["n1", "n2"], ["n2", "n3"]]
-    assert "Each N has its own key" in player.move(settings={"n": 4})
+    assert "n4 becomes a replica" in player.move(settings={"n": 4})
     assert player.row["clients"][0]["title"] == "Writer wrote 42"
 
 
+POINTS = [
+    "not rolled back", "so Reader read it", "An earlier read returned the newer",
+    "succeeded", "Rival learns",
+    "No write replaced the others", "are stand-ins", "Counting stand-in", "The read is stale",
+    "hands off",
+]  # fmt: skip
+"""A part of each story to which the last large button leads."""
+
+
 def test_one_button_leads_through_the_four_limits(player: Player) -> None:
-    points = [
-        "not rolled back", "so Reader read it", "An earlier read returned the newer",
-        "succeeded", "Rival learns",
-        "No write replaced the others", "are stand-ins", "Counting stand-in", "The read is stale",
-        "hands off",
-    ]  # fmt: skip
-    for point in points * 2:
+    for point in POINTS * 2:
         assert point in player.press("try-next")
         assert (player.row["clients"][-1]["sub"] == "older than last read") == ("earlier" in point)
-    assert player.values == [player.outcome("Writer").value] * 3 + ["", ""]
+    assert player.values[:3] == [player.outcome("Writer").value] * 3
+    player.move(settings={"n": 5, "r": 1})
+    assert "found no value" in player.move(read=["n5"]), "it has handed its copy home, which breaks no law"
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize("key", sampled(["y", "z", "a b"], ["z"]))
+def test_the_four_limits_can_be_reached_with_a_key_whose_home_is_elsewhere(player: Player, key: str) -> None:
+    player.act(control=("client.request", {"text": f'put "{key}" 9'}))
+    for point in POINTS:
+        assert point in player.press("try-next")
+    assert player.row["settings"]["key"] == key
 
 
 def test_a_read_repairs_only_when_that_is_switched_on(player: Player) -> None:
@@ -234,7 +294,7 @@ def test_a_late_copy_is_not_delivered_to_a_crashed_server_or_across_a_cut(player
     player.act(control=("node.click", "n4"))
     player.act(control=("network.partition", [SERVERS[:4], ["n5"]]))
     player.act(control=("invitation.quorum.deliver-late", None))
-    assert player.values == ["42", "42", "42", "0", "0"]
+    assert player.values == ["42", "42", "42", "∅", "∅"]
     assert [it["id"] for it in player.row["late"]] == ["n4", "n5"]
 
 
@@ -285,6 +345,82 @@ def test_random_moves_and_faults_are_told_truly(player: Player, seed: int) -> No
         elif kind == "cut" and not player.line.sim.cluster.network.groups:
             at = chance.randint(1, 4)
             player.act(control=("network.partition", [SERVERS[:at], SERVERS[at:]]))
+
+
+def stored(player: Player) -> dict[str, set[tuple[str, int]]]:
+    """Return the writes of the playground's key on each server's disk."""
+    machines = player.line.sim.cluster.machines
+    stores = {
+        node: it.state.store
+        for node in SERVERS
+        for it in machines[node].processes
+        if isinstance(it.state, QuorumState)
+    }
+    return {node: {(v.client, v.serial) for v in store.get("bill", ())} for node, store in stores.items()}
+
+
+@pytest.mark.parametrize("seed", sampled(range(20), [0]))
+def test_what_the_page_claims_holds_while_n_changes_under_crashes_and_cuts(player: Player, seed: int) -> None:
+    chance = random.Random(seed)
+    player.press("write")
+    for _ in range(20):
+        row, names = player.row, player.visitor.page.names.values()
+        kind = chance.choice(["n", "n", "n", "levels", "write", "write", "read", "repair", "crash", "cut"])
+        if kind == "crash" or all(it["isDown"] for it in row["servers"]):
+            player.act(control=("node.click", chance.choice(SERVERS)))
+        elif kind == "n":
+            change_n(player, chance.choice([n for n in range(1, 6) if n != row["settings"]["n"]]))
+        elif kind == "levels":
+            n = row["settings"]["n"]
+            levels = {"w": chance.randint(1, n), "r": chance.randint(1, n)}
+            if not levels.items() <= row["settings"].items():
+                player.move(settings=levels)
+        elif kind == "write":
+            player.move(write=chance.sample(SERVERS[: row["settings"]["n"]], row["settings"]["w"]))
+        elif kind == "read" and row["reads"]:
+            read_and_compare(player, chance.choice(row["stale"] or row["reads"]))
+        elif kind == "repair" and "repair-replicas" in names:
+            repair(player)
+        elif kind == "cut" and "heal" in names:
+            player.press("heal")
+        elif kind == "cut":
+            at = chance.randint(1, 4)
+            player.act(control=("network.partition", [SERVERS[:at], SERVERS[at:]]))
+        row = player.row
+        formula = row["formula"]
+        if formula["w"] + formula["r"] > formula["n"] and "failed" not in formula["note"]:
+            assert row["stale"] == [], row
+
+
+def change_n(player: Player, n: int) -> None:
+    before = stored(player)
+    assert f"N = {n}:" in player.move(settings={"n": n})
+    assert (player.row["settings"]["key"], stored(player)) == ("bill", before)
+    for place, (node, value) in enumerate(zip(SERVERS, player.values, strict=True)):
+        assert (value in ("∅", "")) == (not before[node])
+        assert (player.row["servers"][place]["tone"] == "spare") == (place >= n)
+
+
+def read_and_compare(player: Player, ids: list[str]) -> None:
+    """The strip, the picture and the run must agree on whether a read is stale."""
+    is_marked = ids in player.row["stale"]
+    player.move(read=ids)
+    got, machines = player.outcome("Reader"), player.line.sim.cluster.machines
+    writes = [a for a in machines["Writer"].processes[0].state.answers if (a.op, a.outcome) == ("put", "ok")]
+    stamps = [v.stamp for write in writes for v in versions_of_put(write)]
+    is_stale = not includes_all("vector-clock", got.versions, stamps)
+    assert sorted(got.quorum) == ids
+    assert is_marked == player.row["clients"][-1]["title"].endswith("stale") == is_stale
+
+
+def repair(player: Player) -> None:
+    """The running replicas end up alike, with nothing that none of them had, and no other server changes."""
+    before, row = stored(player), player.row
+    running = [it["id"] for it in row["servers"][: row["settings"]["n"]] if not it["isDown"]]
+    assert "Read repair copies" in player.press("repair-replicas")
+    after = stored(player)
+    assert after[running[0]] <= set().union(*(before[node] for node in running))
+    assert after == before | dict.fromkeys(running, after[running[0]])
 
 
 @pytest.mark.ci

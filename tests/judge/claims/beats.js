@@ -114,11 +114,12 @@ function quorumsOf(pic, past, {from, client}) {
   const asked = past.began.asks(read.client).pending;
   const answers = pic.clients.flatMap(id => past.began.asks(id).answers ?? []);
   const write = answers.filter(it => it.op === 'put' && it.outcome === 'ok' && it.key === asked.command.key && it.answered <= asked.at).sort((a, b) => a.answered - b.answered).at(-1);
-  return {write, level: write.level, shared: read.quorum.filter(id => write.quorum.includes(id)), isStrict: read.quorum.length + write.level > pic.option('n')};
+  const n = Math.max(read.of, write.policy?.n ?? pic.lens.described.options.n);
+  return {write, n, level: write.level, shared: read.quorum.filter(id => write.quorum.includes(id)), isStrict: read.quorum.length + write.level > n};
 }
-const overlaps = (mustMeet, meets) => ({nodes, w}, pic, past, beat) => {
-  const {level, shared, isStrict} = quorumsOf(pic, past, beat);
-  return {'the write used that W': w === level, 'R + W compares so with N': isStrict === mustMeet, 'they share those': shared.length > 0 === meets && nodes.every(id => shared.includes(id))};
+const overlaps = (mustMeet, meets) => ({nodes, w, n: said}, pic, past, beat) => {
+  const {level, n, shared, isStrict} = quorumsOf(pic, past, beat);
+  return {'the write used that W': w === level, 'that is the larger N': said === n, 'R + W compares so with N': isStrict === mustMeet, 'they share those': shared.length > 0 === meets && nodes.every(id => shared.includes(id))};
 };
 const decides = (state, type) => ({coordinator}, pic, past, {txn}) => ({
   'it has sent that': past.sent(m => m.src === coordinator && type.test(m.type) && m.fields.txn === txn),
@@ -375,6 +376,8 @@ export const BEATS = {
     return {'the quorums are apart': !shared.length, 'a reader has that write, or a later one': nodes.some(has)};
   },
   'quorum.apart': overlaps(false, false),
+  'quorum.apart.larger-n': overlaps(false, false),
+  'quorum.meets.luck.larger-n': overlaps(false, true),
   'quorum.missed': ({nodes, key}, pic) => ({'they still lack it': nodes.every(id => pic.members.some(other => newest(pic, other, key) > newest(pic, id, key)))}),
   'quorum.repaired.itself': ({replica, isLate}, pic, past) => ({'it has answered': !isLate || past.applied('read-quorum').some(it => it.node === replica), 'it has a value': Object.keys(pic.state(replica).store).length > 0}),
   'quorum.repaired': ({replica}, pic) => ({'it has a value': Object.keys(pic.state(replica).store).length > 0}),

@@ -1,5 +1,7 @@
 /** The claims of the NWR playground's own sentences. */
 
+import {preference} from '../../../static/js/lenses/quorum/versions.js';
+
 const players = pic => pic.clients.map(id => pic.asks(id)).filter(s => s.policy);
 const allUse = (pic, wanted) => players(pic).length > 0 && players(pic).every(s => Object.entries(wanted).every(([name, value]) => ({...s, ...s.policy})[name] === value));
 const uses = wanted => (params, pic) => ({'its clients are set so': allUse(pic, wanted(params))});
@@ -12,7 +14,29 @@ const copies = sloppy => ({key, n, value}, pic) => ({
   'another key had it': pic.count(({store}) => Object.keys(store).some(it => it !== key && holds(store, it, value))) > 0,
 });
 
+const replicasOf = (key, n, pic) => preference(key, pic.members).slice(0, n);
+const resized = (areReplicas, more = () => ({})) => (params, pic, past) => ({
+  'its clients are set so': allUse(pic, {key: params.key, n: params.n}),
+  'just those have changed sides': params.nodes.every(id => replicasOf(params.key, params.n, pic).includes(id) === areReplicas && replicasOf(params.key, past.before().option('n'), pic).includes(id) !== areReplicas),
+  ...more(params, pic),
+});
+
 export const PLAYGROUND = {
+  'playground.n.raised': resized(true, ({key, nodes}, pic) => ({'they are empty': nodes.every(id => !pic.state(id).store[key])})),
+  'playground.n.raised.kept': resized(true),
+  'playground.n.lowered': resized(false),
+  'playground.n.lowered.stranded': resized(false, ({key, n, nodes, value}, pic) => ({
+    'they hold it': nodes.every(id => holds(pic.state(id).store, key, value)),
+    'no replica does': !replicasOf(key, n, pic).some(id => holds(pic.state(id).store, key, value)),
+  })),
+  'playground.repair.reads': ({node, key}, pic, past) => ({
+    'it asks every replica': past.applied('coordinates-read').some(it => it.node === node && it.key === key && it.asked.length === pic.option('n')),
+  }),
+  'playground.repair.fills': ({key, nodes, value}, pic, past) => ({
+    'it is sent to each': nodes.every(id => past.applied('read-repair').some(it => it.replica === id && it.key === key && it.value === value)),
+  }),
+  'playground.sloppy.on': uses(() => ({sloppy: true})),
+  'playground.sloppy.off': uses(() => ({sloppy: false})),
   'playground.key.copied': copies(false),
   'playground.key.copied.sloppy': copies(true),
   'playground.key.back': ({key, n}, pic) => ({'its clients are set so': allUse(pic, {key, n}), 'it has a value': isStored(key, pic)}),

@@ -1,7 +1,7 @@
 /** What the row is about: one key, with its last recorded write and read. */
 
 import {requestsOf, shownKey} from '../../lenses/quorum/board.js';
-import {FIRST_VALUE, isPreparation, latestPolicy} from '../../lenses/quorum/policies.js';
+import {FIRST_VALUE, isPreparation, latestPolicy, policyOf} from '../../lenses/quorum/policies.js';
 import {includes, levelsOf, missedBy, replaces, replicasInRow, valuesOf} from '../../lenses/quorum/versions.js';
 import {WRITER, roleOf} from '../../core/roles.js';
 
@@ -29,12 +29,29 @@ export class Facts {
     this.requests = this.all.filter(it => it.asked >= since && !isPreparation(it));
     this.lastWrite = this.requests.findLast(({op}) => op === 'put');
     const last = this.requests.at(-1);
-    const isOver = last && this.policy && (last.level !== this.policy.r || this.isOvertaken(last));
-    /** A read is drawn until the next write; in the playground also until R, or what its servers hold, has changed. */
+    const isOver = last && this.policy && (!this.hasPresentSettings(last) || this.isOvertaken(last));
+    /** A read is drawn until the next write; in the playground also until its settings, or its servers' copies, have changed. */
     this.read = last?.op === 'get' && !isOver ? last : undefined;
     /** The confirmed write that this read has missed. @type {Request|undefined} */
     this.missed = this.read && missedBy(this.options, [{answers: this.all}], this.read);
     this.write = this.missed ?? (this.hasOutdatedFailure ? undefined : this.lastWrite);
+  }
+
+  /** @param {Request} read */
+  hasPresentSettings(read) {
+    const {n, sloppy} = policyOf(this.options, read);
+    return read.level === this.settings.r && n === this.settings.n && sloppy === this.settings.sloppy;
+  }
+
+  /** The servers to which a request was sent, by its own N. @param {Request} request */
+  replicasOf(request) {
+    return replicasInRow({key: request.key, n: policyOf(this.options, request).n}, this.scene.members);
+  }
+
+  /** The N with which a write's W and the present R must be compared. The replicas for a smaller N are among those for a
+   * larger one, so it is the larger of the write's N and the present one. @param {Request} [write] */
+  widestN(write) {
+    return Math.max(this.settings.n, write ? policyOf(this.options, write).n : 0);
   }
 
   /** Whether the servers that answered a read would now give another result. @param {Request} request */
@@ -89,11 +106,22 @@ export class Facts {
     return [...byStamp.values()].sort((a, b) => a.stamp.at - b.stamp.at);
   }
 
-  /** Whether a read that these servers answered now would miss a confirmed write. @param {string[]} ids */
-  wouldBeStale(ids) {
+  /** The latest confirmed write that a read would miss if these servers answered it now.
+   * @param {string[]} ids @param {Request[]} [writes] @returns {Request|undefined} */
+  missedAt(ids, writes = this.all) {
     const versions = ids.flatMap(id => this.versionsAt(id));
     const read = {op: 'get', outcome: 'ok', key: this.settings.key, asked: Infinity, versions};
-    return Boolean(missedBy(this.options, [{answers: this.all}], read));
+    return missedBy(this.options, [{answers: writes}], read);
+  }
+
+  /** @param {string[]} ids */
+  wouldBeStale(ids) {
+    return Boolean(this.missedAt(ids));
+  }
+
+  /** The latest confirmed write that R replicas lack, so that a read can miss it. */
+  get missable() {
+    return this.all.findLast(it => this.replicas.filter(id => this.missedAt([id], [it])).length >= this.settings.r);
   }
 
   /** Whether the read lacks something that the one before it returned. */

@@ -1,7 +1,7 @@
 /** From the facts to what the row shows, in words and tones, without any geometry. */
 
 import {clientName} from '../../core/words.js';
-import {FIRST_VALUE, versionNumber} from '../../lenses/quorum/policies.js';
+import {FIRST_VALUE, policyOf, versionNumber} from '../../lenses/quorum/policies.js';
 import {replaces, valuesOf} from '../../lenses/quorum/versions.js';
 import {READER, WRITER, roleOf} from '../../core/roles.js';
 
@@ -59,12 +59,13 @@ function toneOf({newest, policy, requests}, {client, serial, value}) {
 function serverOf(facts, id, i18n) {
   const [versions, homes] = [facts.versionsAt(id), facts.homesAt(id)];
   const server = {id, isDown: !facts.scene.up.includes(id), side: sideOf(facts, id, i18n)};
+  const value = versions.map(it => it.value).join('|');
   if (!facts.replicas.includes(id) && !homes.length)
-    return {...server, value: '', version: versions.length ? '' : say(i18n, 'spare'), tone: 'spare'};
+    return {...server, value, version: say(i18n, versions.length ? 'left-over' : 'spare'), tone: 'spare'};
   if (!versions.length) return {...server, value: '∅', version: '', tone: 'old'};
   return {
     ...server,
-    value: versions.map(({value}) => value).join('|'),
+    value,
     version: homes.length ? say(i18n, 'hint', {homes: homes.join()}) : versionOf(facts, versions, i18n),
     tone: toneOf(facts, versions[versions.length - 1]),
   };
@@ -142,7 +143,7 @@ function clientOf(facts, request, side, i18n) {
     ...named,
     sub: say(i18n, isOlder ? 'get.older' : outcome === 'failed' ? 'few' : 'first', params),
     tone: isStale || isOlder ? 'bad' : outcome && outcome !== 'ok' ? 'failed' : tone,
-    request: {server, quorum, tone, asked: [...new Set([...(asksAll ? facts.replicas : []), ...quorum])]},
+    request: {server, quorum, tone, asked: [...new Set([...(asksAll ? facts.replicasOf(request) : []), ...quorum])]},
   };
 }
 
@@ -172,15 +173,35 @@ export function isDrawn({read, all, scene, policy}, {id, type, held, sent, field
   return !policy || id in scene.view.messages || sent >= (all.at(-1)?.asked ?? 0);
 }
 
-/** @param {Facts} facts @param {I18n} i18n */
-function formulaOf({settings, write, read, scene}, i18n) {
+/** The formula is about the write that is drawn. If that would promise an overlap while a read can miss another write, such
+ * as one from before N was raised, it is about that write. @param {Facts} facts @param {I18n} i18n */
+function formulaOf(facts, i18n) {
+  const {write, policy} = facts;
+  const own = formulaAbout(facts, write);
+  const isSettled = policy && (!write || write.outcome);
+  const missable = isSettled && own.promises && facts.missable;
+  const {n, w, r, note} = missable ? formulaAbout(facts, missable) : own;
+  return {n, w, r, note: note && say(i18n, `note.${note}`)};
+}
+
+/** @param {Facts} facts @param {Request|undefined} write */
+function formulaAbout(facts, write) {
+  const {settings, read, scene, options} = facts;
   const reader = scene.view.nodes[scene.clients.at(-1) ?? '']?.services[scene.lens.client].state;
+  const n = facts.widestN(write);
   const w = write?.level || settings.w;
   const r = read?.level || (!reader?.policy && reader?.r) || settings.r;
-  const promises = w + r > settings.n;
-  let note = '';
-  if (promises && write?.outcome === 'failed') note = 'failed';
-  else if (promises && settings.sloppy) note = 'sloppy';
-  else if (w !== settings.w) note = 'earlier';
-  return {n: settings.n, w, r, note: note && say(i18n, `note.${note}`)};
+  const isSloppy = settings.sloppy || (write && policyOf(options, write).sloppy);
+  if (w + r > n && write?.outcome === 'failed') return {n, w, r, note: 'failed', promises: false};
+  if (w + r > n && isSloppy) return {n, w, r, note: 'sloppy', promises: false};
+  return {n, w, r, note: originOf(facts, write, {n, w}), promises: w + r > n};
+}
+
+/** The note that says where the formula's numbers come from, or '' if they are the present ones.
+ * @param {Facts} facts @param {Request|undefined} write @param {{n: number, w: number}} numbers */
+function originOf({settings, policy, all}, write, {n, w}) {
+  if (n === settings.n && w === settings.w) return '';
+  if (policy && write !== all.findLast(({op}) => op === 'put')) return 'older';
+  if (n === settings.n) return 'earlier';
+  return w === settings.w ? 'earlier.n' : 'earlier.w.n';
 }

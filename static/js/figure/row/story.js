@@ -1,13 +1,13 @@
-/** The playground's stories are the store's usual ones, with three changes: settings and late copies get a sentence, what
+/** The playground's stories are the store's usual ones, with three changes: settings, repairs and late copies get sentences, what
  * only prepares a request is skipped, and a request that has been explained once is told briefly. */
 
 import {bodyOf} from '../../core/events.js';
 import {ofNetwork} from '../../lenses/shared/conclusions/network.js';
-import {FIRST_VALUE} from '../../lenses/quorum/policies.js';
-import {cue} from '../../lenses/stories/cues.js';
+import {FIRST_VALUE, isPreparation} from '../../lenses/quorum/policies.js';
+import {includes, valuesOf} from '../../lenses/quorum/versions.js';
+import {cue, flying, nodesOf} from '../../lenses/stories/cues.js';
 import {finish} from '../story/director.js';
 import {Run} from '../story/run.js';
-import {isPreparation} from '../../lenses/quorum/policies.js';
 import {Facts} from './facts.js';
 
 /** @import {Lens} from '../../types.js' */
@@ -33,15 +33,21 @@ export function retold(story, lens, stretch, reader) {
   const copied = copying(run, before, after);
   if (request && !copied.length)
     return ofRequest({...story, next: [...next, ...story.next]}, run, [before, after], request, reader);
-  const rest = hasNewCuts(run) ? [] : [...settings(run, before, after), ...arrivals(run, before)];
-  const prepared = [...copied, ...preparation(run, before, after)];
-  const isOnlyRead = prepared[0]?.key === 'beat.playground.reads-first'; // it has made the new settings hold
-  const cues = (
-    isOnlyRead ? [...rest.map(it => ({...it, to: prepared[0].from})), ...prepared] : [...prepared, ...rest]
-  ).slice(0, 1);
+  const cues = copied.length ? copied : ofMove(run, before, after);
   if (!cues.length) return story;
   const beats = finish(cues, run);
-  return {beats, conclusion: [], next, end: beats[0].to, isComplete: true, isFamiliar: true};
+  return {beats, conclusion: [], next, end: beats[beats.length - 1].to, isComplete: true, isFamiliar: true};
+}
+
+/** The sentences of a move that is no request of the visitor's. @param {Run} run @param {Facts} before @param {Facts} after
+ * @returns {Cue[]} */
+function ofMove(run, before, after) {
+  const [prepared] = preparation(run, before, after);
+  if (prepared && prepared.key !== 'beat.playground.reads-first') return [prepared];
+  if (hasNewCuts(run)) return [];
+  const [changed] = [...resizing(run, before, after), ...settings(run, before, after), ...arrivals(run, before)];
+  if (!changed) return prepared ? repairing(run, after) : [];
+  return [prepared ? {...changed, to: prepared.from} : changed]; // the read has made the new settings hold
 }
 
 /** @param {WholeStory} story @param {Run} run @param {Facts[]} ends the facts before and after it @param {Facts['all'][0]} request
@@ -50,7 +56,9 @@ function ofRequest(story, run, [before, facts], {op, outcome, quorum, asked, ans
   const scene = run.sceneAt(run.began);
   const {key, params} = ofNetwork(scene);
   const network = hasNewCuts(run) ? [{key, params, from: run.began, phase: 'fault'}] : [];
-  const opening = finish([...network, ...preparation(run, before, facts)], run);
+  const prepared = preparation(run, before, facts);
+  const isFresh = prepared.some(it => it.key !== 'beat.playground.reads-first'); // that sentence names N
+  const opening = finish([...network, ...(isFresh ? [] : resizing(run, before, facts)), ...prepared], run);
   const own = story.beats.filter(({from, phase}) => from >= asked && phase !== 'beat.phase.fault');
   const isUsual = outcome === 'ok' && quorum.every(id => facts.replicas.includes(id)) && facts.newest.length < 2;
   if (!isUsual) return {...story, beats: [...opening, ...own]};
@@ -73,15 +81,19 @@ function ofRequest(story, run, [before, facts], {op, outcome, quorum, asked, ans
 }
 
 /** A read that must overlap the write has another explanation than one that need not. @param {string} op @param {Facts} facts */
-function kindOf(op, {write, settings: {n, r}}) {
+function kindOf(op, facts) {
+  const {write, settings} = facts;
   if (!write) return 'unwritten';
-  return op === 'get' && write.level + r > n ? 'overlapping' : op;
+  if (op === 'put') return op;
+  const n = facts.widestN(write);
+  if (write.level + settings.r > n) return 'overlapping';
+  return n > settings.n ? 'larger-n' : op;
 }
 
 /** @param {Run} run */
 const hasNewCuts = run => String([...run.sceneAt(run.began).cut]) !== String([...run.before.cut]);
 
-/** The sentence of a move that takes the value shown to another key, at the moment when the last copy is stored.
+/** Links and stored rooms from release 1.4 copy the value to another key when N changes. The sentence comes with the last copy.
  * @param {Run} run @param {Facts} before @param {Facts} after @returns {Cue[]} */
 function copying(run, before, {all, settings: {key, n, sloppy}}) {
   const last = all.at(-1);
@@ -106,13 +118,50 @@ function preparation(run, before, {all, settings: {key, n, sloppy}}) {
   return cue({time: last.answered}, 'prepare', `playground.${name}`, params, {isSummary: true});
 }
 
+/** What a change of N does to a key's replicas. @param {Run} run @param {Facts} before @param {Facts} after @returns {Cue[]} */
+function resizing(run, before, {settings: {key, n}, replicas}) {
+  if (n === before.settings.n || key !== before.settings.key) return [];
+  const tell = (/** @type {string} */ name, /** @type {string[]} */ nodes, params = {}) =>
+    cue({time: run.began}, 'result', `playground.n.${name}`, {key, n, nodes, ...params}, {subject: nodes});
+  const added = replicas.filter(id => !before.replicas.includes(id));
+  if (added.length) return tell(added.some(id => before.versionsAt(id).length) ? 'raised.kept' : 'raised', added);
+  const removed = before.replicas.filter(id => !replicas.includes(id));
+  const left = replicas.flatMap(id => before.versionsAt(id));
+  const stranded = before.newest.findLast(it => !includes(before.options, left, it));
+  const holders = removed.filter(id => stranded && includes(before.options, before.versionsAt(id), stranded));
+  return holders.length ? tell('lowered.stranded', holders, {value: stranded?.value}) : tell('lowered', removed);
+}
+
+/** A read of all replicas, and the copies that it makes. @param {Run} run @param {Facts} after @returns {Cue[]} */
+function repairing(run, {all, settings: {key}}) {
+  const [begun] = run.all('coordinates-read');
+  const repairs = run.all('read-repair');
+  const filled = [...run.all('repaired'), ...repairs.filter(({node, data}) => node === data.replica)];
+  const read = all.at(-1);
+  if (!begun || !filled.length || read?.outcome !== 'ok') return [];
+  const nodes = nodesOf(filled).sort();
+  const to = Math.max(read.answered, ...filled.map(({time}) => time));
+  const asks = flying(run.wave(begun, 'FetchRequest'), nodes);
+  return [
+    ...cue(begun, 'fetch', 'playground.repair.reads', {node: begun.node, key}, asks),
+    ...cue(
+      repairs[0],
+      'repair',
+      'playground.repair.fills',
+      {key, nodes, value: valuesOf(read.versions)},
+      {to, subject: nodes},
+    ),
+  ];
+}
+
 /** @param {Run} run @param {Facts} before @param {Facts} after @returns {Cue[]} */
-function settings(run, {settings: old, policy}, {settings: {n, w, r, readRepair}, lastWrite}) {
+function settings(run, {settings: old, policy}, {settings: {n, w, r, sloppy, readRepair}, lastWrite}) {
   const tell = (/** @type {string} */ name, params = {}) =>
     cue({time: run.began}, 'result', `playground.${name}`, params);
   if (w !== old.w && lastWrite && lastWrite.level !== w) return tell('w.earlier', {w, earlier: lastWrite.level});
   if (w !== old.w) return tell('w', {n, w});
   if (r !== old.r) return tell('r', {n, r});
+  if (sloppy !== old.sloppy) return tell(sloppy ? 'sloppy.on' : 'sloppy.off');
   return readRepair === Boolean(policy?.readRepair) ? [] : tell(readRepair ? 'repair.on' : 'repair.off');
 }
 

@@ -19,7 +19,8 @@ const OF_MESSAGES = {drop: 'drop', hold: 'hold', delay: 'delay', duplicate: 'dup
 const OF_MACHINES = ['crash', 'erase', 'restart', 'pause', 'resume'];
 /** What only prepares the other commands of a press. */
 const UNSAID = ['load', 'join', 'leave'];
-const LEVELS = 'whatif.levels';
+/** The phrases of NWR's settings, of which only the last in a row is said. */
+const LEVELS = ['whatif.levels', 'whatif.levels.n'];
 /** The recipes of the tree's buttons that have words of their own. */
 const RECIPES = ['lock-demo', 'subscribe', 'member', 'election-demo'];
 
@@ -57,7 +58,8 @@ export function questionOf({store}, actions, pose) {
     const {view, commands} = momentOf(store, action);
     if (!view) break;
     const later = parts.flatMap(it => it.clauses);
-    const isStillSet = (/** @type {Clause} */ {phrase}) => phrase !== LEVELS || later[0]?.phrase !== LEVELS;
+    const isStillSet = (/** @type {Clause} */ {phrase}) =>
+      !LEVELS.includes(phrase) || !LEVELS.includes(later[0]?.phrase);
     // A request is not said again before the loss of its messages.
     const clauses = isNamed && !hasFault(commands) ? [] : clausesOf(view, commands).filter(isStillSet);
     if (later.length && later.length + clauses.length > MAX_CLAUSES) break;
@@ -167,16 +169,27 @@ const isOfPlayground = text =>
  * @param {View} view @param {string[]} commands @returns {Clause[]} */
 function ofMove(view, commands) {
   const words = commands.map(text => text.split(' '));
-  const levels = words.find(it => it[2] === 'levels');
   const request = commands.find(text => text.startsWith('request ') && isOfPlayground(text));
   const others = commands.filter(text => !isOfPlayground(text) && !/^(hold every|allow) | if any$/.test(text));
-  const clauses = [...(levels ? [clause('levels', {w: levels[3], r: levels[4]})] : []), ...clausesOf(view, others)];
-  if (!request) return clauses;
+  const clauses = [...ofLevels(view, words), ...clausesOf(view, others)];
+  const isRepair = words.at(-2)?.[2] === 'read' && words.at(-1)?.[2] === 'policy'; // a read with settings of its own
+  if (!request) return isRepair ? [...clauses, clause('repair-replicas')] : clauses;
   const [, node, op, key, text] = request.split(' ');
   const rules = [...view.network.rules.filter(it => !commands.includes(it.replace('hold', 'allow'))), ...commands];
   const late = op === 'put' ? /^hold every StoreRequest \w+ -> (\w+)/ : /^hold every Fetched (\w+)/;
   const nodes = rules.flatMap(it => late.exec(it)?.[1] ?? []);
   return [...clauses, clause(nodes.length ? `${op}.late` : op, {node, key, text, nodes})];
+}
+
+/** N, W and R after a move, if it changes one. @param {View} view @param {string[][]} words of its commands @returns {Clause[]} */
+function ofLevels(view, words) {
+  const [policy, levels] = ['policy', 'levels'].map(order => words.findLast(it => it[2] === order));
+  const [, client = ''] = policy ?? levels ?? [];
+  const before = Object.values(view.nodes[client]?.services ?? {}).find(it => it.state.policy)?.state ?? {};
+  const n = policy ? Number(policy[4]) : before.policy?.n;
+  const [w, r] = levels?.slice(3) ?? [before.w, before.r];
+  if (!w || (!levels && n === before.policy?.n)) return [];
+  return [clause(n ? 'levels.n' : 'levels', {n, w, r})];
 }
 
 /** @param {View} view @param {string[]} commands @param {string[]} crashing */

@@ -1,8 +1,8 @@
 /** What comes of an experiment in a quorum store. */
 
-import {focused} from './policies.js';
+import {focused, policyOf} from './policies.js';
 import {failedWriteIn, replicasOf} from './situations.js';
-import {replaces} from './versions.js';
+import {replaces, replicasInRow} from './versions.js';
 import {say, whatWorksAndLags} from '../conclusions/saying.js';
 
 /** @typedef {import('../../figure/story/experiment.js').Experiment} Experiment */
@@ -64,7 +64,8 @@ const keeps = (scene, id, {client, key, serial}) =>
 
 /** The replicas that have a write on disk. @param {Experiment['scene']} scene @param {Outcome} write */
 function keepersOf(scene, write) {
-  const asked = [...replicasOf(scene, write.key), ...write.quorum];
+  const {n} = policyOf(scene.lens.described.options ?? {}, write);
+  const asked = [...replicasInRow({key: write.key, n}, scene.members), ...write.quorum];
   return scene.members.filter(id => keeps(scene, id, write) && asked.includes(id)); // no read asks a mere coordinator
 }
 

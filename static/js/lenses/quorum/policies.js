@@ -24,7 +24,7 @@ export const isPreparation = request =>
   [WRITER, READER, RIVAL].includes(roleOf(request.client)) &&
   (request.op === 'put' ? isStartingWrite(request) : roleOf(request.client) !== READER);
 
-/** The keys for settings other than the store's own. Among five servers, the named ones have their home on the first. */
+/** Links and stored rooms from release 1.4 have one of these keys for each N, and only the playground writes them. */
 export const PLAYGROUND_KEYS = [
   ...['score', 'seats', 'price', 'tax', 'tip', 'level', 'sales', 'rent', 'cash', 'miles'],
   ...Array.from({length: 60}, (_, i) => `k${i}`),
@@ -42,13 +42,17 @@ export const isLateRule = command => /^hold every (StoreRequest|Fetched) [\w-]+ 
 const clientsIn = (view, {client}) => Object.values(view?.nodes ?? {}).flatMap(it => it.services[client]?.state ?? []);
 
 /** The state of the client that has made the latest request, and that request.
- * @param {View|null} view @param {Pick<Lens, 'client'>} lens @returns {[Fields|undefined, Fields|undefined]} */
-function latestAsker(view, lens) {
-  const askedAt = (/** @type {Fields} */ s) => s.pending?.at ?? s.answers?.at(-1)?.asked ?? -1;
-  const last = clientsIn(view, lens)
-    .sort((a, b) => askedAt(a) - askedAt(b))
-    .at(-1);
-  return [last, last?.pending ?? last?.answers?.at(-1)];
+ * @param {View|null} view @param {Pick<Lens, 'client'>} lens @param {string} [key] if only its requests count
+ * @returns {[Fields|undefined, Fields|undefined]} */
+function latestAsker(view, lens, key) {
+  /** @type {(s: Fields) => [Fields, Fields][]} */
+  const latestOf = s => {
+    const requests = [...(s.answers ?? []), ...(s.pending ? [s.pending] : [])];
+    const request = requests.findLast(it => key === undefined || (it.command ?? it).key === key);
+    return request ? [[s, request]] : [];
+  };
+  const askers = clientsIn(view, lens).flatMap(latestOf);
+  return askers.sort(([, a], [, b]) => (a.at ?? a.asked) - (b.at ?? b.asked)).at(-1) ?? [undefined, undefined];
 }
 
 /** The settings of the client that has made the latest request, if it used a policy.
@@ -60,11 +64,16 @@ export function latestPolicy(view, lens) {
   return {...last.policy, w, r};
 }
 
-/** The store's options as they hold for a key. @param {Scene} scene @param {string} key @returns {Fields} */
-export const settingsOf = ({view, lens}, key) => ({
-  ...lens.described.options,
-  ...clientsIn(view, lens).find(s => s.policy?.key === key)?.policy,
-});
+/** The store's options as they hold for a key. Its clients can differ, so the one that has asked last decides.
+ * @param {Scene} scene @param {string} key @returns {Fields} */
+export function settingsOf({view, lens}, key) {
+  const [last, request] = latestAsker(view, lens, key);
+  return {...lens.described.options, ...(request?.policy && last?.policy.key === key ? last.policy : request?.policy)};
+}
+
+/** The N and the sloppiness with which a request was made. @param {Fields} options the store's @param {Fields} request
+ * @returns {{n: number, sloppy: boolean}} */
+export const policyOf = (options, request) => request.policy ?? options;
 
 /** The scene as a store with one set of options: the latest request's policy with its key and its clients, or else
  * everything that has no policy, with that request's key. @param {Scene} scene */

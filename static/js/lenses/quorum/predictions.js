@@ -3,7 +3,7 @@
 import {shownKey, slowRule} from './board.js';
 import {focused} from './policies.js';
 import {isHeld, prospectOf} from './replicas.js';
-import {levelsOf, preference, replaces} from './versions.js';
+import {includes, levelsOf, preference, replaces} from './versions.js';
 import {given, inFlight, isPlain, trapped, yesOrNo} from '../shared/predictions/cluster.js';
 
 /** @import {Scene} from '../shared/scene.js' */
@@ -41,9 +41,10 @@ function ofRead(scene, server, key, need) {
   const {options} = scene.lens.described;
   const held = (/** @type {string} */ id) => /** @type {Version[]} */ (scene.state(id).store?.[key] ?? []);
   const all = replicasOf(scene, key).flatMap(held);
+  const isOnReplicas = scene.members.flatMap(held).every(it => includes(options, all, it));
   const newest = new Set(all.filter(it => !replaces(options, all, it)).map(it => it.value));
   const isChanging = inFlight(scene, 'StoreRequest').some(m => !m.held);
-  if (newest.size !== 1 || isChanging) return null;
+  if (newest.size !== 1 || isChanging || !isOnReplicas) return null;
   const reached = scene.reach(server, replicasOf(scene, key));
   const holders = replicasOf(scene, key).filter(id => held(id).some(it => newest.has(it.value)));
   const old = reached.filter(id => !holders.includes(id));

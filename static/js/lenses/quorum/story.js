@@ -1,7 +1,8 @@
 /** The stories of a quorum store: a write, a read, and the repair of what a read has found out of date. */
 
-import {isStartingWrite, settingsOf} from './policies.js';
-import {failedWriteIn, replicasOf} from './situations.js';
+import {isStartingWrite, policyOf} from './policies.js';
+import {failedWriteIn} from './situations.js';
+import {replicasInRow} from './versions.js';
 import {answerTo, asking, cue, flying, helpersIn, isSameRequest, requestIn, slotsOf} from '../stories/cues.js';
 
 /** @import {Fields} from '../../types.js' */
@@ -81,9 +82,8 @@ function write(run, op) {
   const {begun, reached, slots, answers, params} = coordination(run, op, 'write');
   const replicas = begun?.data.replicas ?? [];
   const copies = run.wave(begun, m => m.type === 'StoreRequest' && m.time === begun?.time);
-  const nodes = (reached?.data.quorum ?? []).filter(
-    (/** @type {string} */ id) => !replicasOf(run.sceneAt(run.end), op.key).includes(id),
-  );
+  const own = begun?.data.replicas ?? replicasInRow({key: op.key, n: reached?.data.of}, run.before.members);
+  const nodes = (reached?.data.quorum ?? []).filter((/** @type {string} */ id) => !own.includes(id));
   const slow = copies.filter(({held}) => held).map(({dst}) => dst);
   const more = {...flying(copies, [...slow, ...helpersIn(slots)]), slots, subject: [params.node, ...replicas]};
   return [
@@ -139,21 +139,26 @@ function read(run, op) {
   ];
 }
 
-/** Where a read's replicas meet those of the last successful write, and whether they had to.
+/** Where a read's replicas meet those of the last successful write, and whether they had to. The replicas for a
+ * smaller N are among those for a larger one, so the larger N of the two requests decides.
  * @param {Run} run @param {Fields} op @param {Applied} reached @param {Slots} slots @returns {Cue[]} */
 function meeting(run, {client, key}, reached, slots) {
   const {view} = run.sceneAt(reached.time);
   const stateOf = (/** @type {string} */ id) => view.nodes[id].services[run.lens.client]?.state ?? {};
-  const asked = stateOf(client).pending?.at ?? reached.time;
+  const {pending} = stateOf(client);
+  const asked = pending?.at ?? reached.time;
   /** @type {Fields[]} */ const answers = Object.keys(view.nodes).flatMap(id => stateOf(id).answers ?? []);
   const writes = answers.filter(it => it.op === 'put' && it.key === key && it.outcome === 'ok' && it.answered <= asked);
   const write = writes.sort((a, b) => a.answered - b.answered).at(-1);
-  const {n, sloppy} = settingsOf(run.sceneAt(reached.time), key);
-  if (!write || sloppy) return []; // stand-ins promise no overlap
+  if (!write) return [];
+  const used = [write, pending ?? {}].map(it => policyOf(run.lens.described.options ?? {}, it));
+  if (used.some(({sloppy}) => sloppy)) return []; // stand-ins promise no overlap
+  const n = Math.max(used[0].n, reached.data.of);
   if (write.policy && isStartingWrite(write)) return []; // the playground does not draw that write
   /** @type {string[]} */ const readers = reached.data.quorum;
   const nodes = readers.filter(id => write.quorum.includes(id)).sort();
-  const kind = slots.need + write.level > n ? 'meets' : nodes.length ? 'meets.luck' : 'apart';
+  const chance = `${nodes.length ? 'meets.luck' : 'apart'}${n > reached.data.of ? '.larger-n' : ''}`;
+  const kind = slots.need + write.level > n ? 'meets' : chance;
   const params = {nodes: nodes.slice(0, MOST_NAMED), sum: `${slots.need}+${write.level}`, n, w: write.level};
   const subject = nodes.length ? nodes : [...readers, ...write.quorum];
   return cue(reached, 'confirm', `quorum.${kind}`, params, {subject, slots});

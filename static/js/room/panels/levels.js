@@ -5,7 +5,7 @@ import {branchOff, mayAct} from '../actions/common.js';
 import {setLevels} from '../actions/replicas.js';
 import {levelsOf} from '../../lenses/quorum/versions.js';
 import {SERVERS, beginnings} from '../playground/limits.js';
-import {calculatorAddress} from '../quorum/addresses.js';
+import {calculatorAddress} from '../playground/addresses.js';
 import {CLASSICS} from '../quorum/formulas.js';
 import {whileVisible} from './visible.js';
 

@@ -1,12 +1,11 @@
 /** The commands that carry out a move in the playground. They are all given at one moment, so a move is one action. */
 
 import {READER, RIVAL, WRITER, roleOf} from '../../core/roles.js';
-import {requestsOf} from '../../lenses/quorum/board.js';
-import {FIRST_VALUE, PLAYGROUND_KEYS, VALUES} from '../../lenses/quorum/policies.js';
+import {FIRST_VALUE, VALUES} from '../../lenses/quorum/policies.js';
 import {Scene} from '../../lenses/shared/scene.js';
-import {includes, preference, replicasInRow, valuesOf} from '../../lenses/quorum/versions.js';
+import {includes, replicasInRow} from '../../lenses/quorum/versions.js';
 import {quoteWord} from '../actions/common.js';
-import {coordinatorOf} from './sets.js';
+import {coordinatorOf, widestRepair} from './sets.js';
 
 /** @import {Fields} from '../../types.js' */
 /** @import {Facts} from '../../figure/row/facts.js' */
@@ -19,55 +18,37 @@ import {coordinatorOf} from './sets.js';
  * @property {string[][]} [sides] of the network from now on; none for a whole one
  * @property {string[]} [write] the replicas that a new value reaches in time
  * @property {string[]} [read] the replicas that answer a read in time
+ * @property {boolean} [repairs] whether a read of all replicas fills those that lack something
  * @property {boolean} [isRival] whether the second writer writes
  */
 
 const ON = 'on quorum';
-
-/** Changing N or sloppiness under a key's copies would break the overlap, so each pair has a key of its own. For the store's
- * own pair that is the key which the room's clients have used last. The replicas of the others begin at the first server.
- * @param {Facts} facts @param {number} n @param {boolean} sloppy */
-function keyFor({scene, settings, options}, n, sloppy) {
-  const {members} = scene;
-  const isPairOf = (/** @type {Fields} */ it) => it.n === n && (Boolean(it.sloppy) && n < members.length) === sloppy;
-  if (isPairOf(settings)) return settings.key;
-  if (isPairOf(options)) return requestsOf(scene).findLast(({policy}) => !policy)?.key ?? 'x';
-  const keys = PLAYGROUND_KEYS.filter(key => preference(key, members)[0] === members[0]);
-  return keys[members.length - n + (sloppy ? members.length : 0)];
-}
 
 /** Read repair starts off, whatever the store's options say. @param {Facts} facts @param {Partial<Settings>} [change] @returns {Settings} */
 export function settingsAfter(facts, change) {
   const {settings, policy, scene} = facts;
   const {n, w, r, sloppy, readRepair} = {...settings, readRepair: Boolean(policy?.readRepair), ...change};
   const isSloppy = sloppy && n < scene.members.length;
-  return {key: keyFor(facts, n, isSloppy), n, w: Math.min(w, n), r: Math.min(r, n), sloppy: isSloppy, readRepair};
+  return {key: settings.key, n, w: Math.min(w, n), r: Math.min(r, n), sloppy: isSloppy, readRepair};
 }
 
-/** A change of settings keeps the value that is shown, unless the move says otherwise.
+/** A change of settings keeps the key, and copies nothing: a new replica is empty until a write or a repair reaches it.
  * @param {Facts} facts @param {Move} move @param {string[]} [departed] the clients that have left, whose names are used up
  * @returns {string[]|string} the commands, or the key of the reason why there are none */
 export function commandsFor(facts, move, departed = []) {
   if (!facts.scene.up.length) return 'actions.why.all-crashed';
+  const repair = move.repairs ? widestRepair(facts) : undefined;
+  if (move.repairs && !repair) return 'playground.why.none-lacking';
   const script = new Script(facts, settingsAfter(facts, move.settings), departed);
-  const isOtherKey = script.settings.key !== facts.policy?.key;
-  const resets = move.resets || (isOtherKey && !script.versionsAt(facts.scene.members).length);
+  const resets = move.resets || (!facts.policy && !facts.stored.length);
   if (move.sides) script.divide(move.sides);
   const [writer, reader] = [WRITER, READER].map(role => script.client(role));
   const rival = move.isRival || script.find(RIVAL) ? script.client(RIVAL) : '';
   if (move.write) script.write(move.isRival ? rival : writer, move.write, resets);
   else if (move.read) script.read(reader, move.read, resets);
-  else if (move.resets || isOtherKey) script.turnToKey(writer, startingValue(facts, script, move));
+  else if (repair) script.repair(writer, repair.server);
+  else if (resets || !facts.policy) script.takeOver(writer, resets);
   return script.texts.length ? script.texts : 'playground.why.same';
-}
-
-/** What the key of a move's settings must be given, or undefined if it has the value that is shown.
- * @param {Facts} facts @param {Script} script @param {Move} move @returns {string|undefined} */
-function startingValue({newest, settings}, script, {resets}) {
-  const shown = newest.at(-1)?.value;
-  if (resets || shown === undefined) return FIRST_VALUE;
-  const hasIt = (/** @type {string} */ id) => valuesOf(script.versionsAt([id])) === shown;
-  return script.settings.key === settings.key || script.replicas.every(hasIt) ? undefined : shown;
 }
 
 /** Lets the late copies go on, except those that would cross a cut or meet a server that is down. @param {Facts} facts */
@@ -84,6 +65,7 @@ class Script {
     this.options = options;
     this.lastValue = lastWrite?.value;
     this.settings = settings;
+    this.quotedKey = quoteWord(settings.key);
     this.departed = departed;
     this.replicas = replicasInRow(settings, scene.members);
     /** @type {string[]} */ this.texts = [];
@@ -111,9 +93,14 @@ class Script {
     const state = this.stateOf(id);
     if (this.scene.view.nodes[id]?.status === 'paused') this.texts.push(`resume ${id}`);
     if (Object.entries({key, n, sloppy, readRepair}).some(([name, value]) => state?.policy?.[name] !== value))
-      this.tell(id, `policy ${key} ${n} ${sloppy ? 'sloppy' : 'strict'} ${readRepair ? 'on' : 'off'}`);
+      this.setPolicy(id, this.settings);
     if (state?.w !== w || state.r !== r) this.tell(id, `levels ${w} ${r}`);
     return id;
+  }
+
+  /** @param {string} client @param {Settings} settings */
+  setPolicy(client, {n, sloppy, readRepair}) {
+    this.tell(client, `policy ${this.quotedKey} ${n} ${sloppy ? 'sloppy' : 'strict'} ${readRepair ? 'on' : 'off'}`);
   }
 
   /** @param {string} role */
@@ -167,8 +154,8 @@ class Script {
       late.map(id => `StoreRequest ${server} -> ${id}`),
       ['StoreRequest', 'Fetched'],
     );
-    this.prepare(client, late[0] ?? server, resets ? FIRST_VALUE : undefined);
-    this.texts.push(`request ${client} put ${this.settings.key} ${this.nextValue()} at ${server} ${ON}`);
+    this.prepare(client, late[0] ?? server, resets);
+    this.texts.push(`request ${client} put ${this.quotedKey} ${this.nextValue()} at ${server} ${ON}`);
   }
 
   /** @param {string} client @param {string[]} first @param {boolean} resets */
@@ -178,34 +165,52 @@ class Script {
       late.map(id => `Fetched ${id} -> ${server}`),
       resets ? ['StoreRequest', 'Fetched'] : ['Fetched'],
     );
-    if (resets) this.prepare(client, late[0] ?? server, FIRST_VALUE);
-    this.texts.push(`request ${client} get ${this.settings.key} at ${server} ${ON}`);
+    if (resets) this.prepare(client, late[0] ?? server, resets);
+    this.texts.push(`request ${client} get ${this.quotedKey} at ${server} ${ON}`);
   }
 
-  /** The picture follows the latest request, so settings for another key need one. A read leaves the key's value alone.
-   * @param {string} client @param {string} [value] with which the key starts */
-  turnToKey(client, value) {
+  /** Reads all replicas that a coordinator reaches, with read repair. Late copies go on waiting.
+   * @param {string} client @param {string} server */
+  repair(client, server) {
+    this.hold([], ['Fetched']);
+    this.readAll(client, server, {sloppy: false, readRepair: true});
+  }
+
+  /** The picture shows the settings of the client that has asked last, so the playground's first settings need a request.
+   * @param {string} client @param {boolean} resets */
+  takeOver(client, resets) {
     const reached = (/** @type {string} */ id) => this.scene.reach(id, this.replicas).length;
     const [server] = [...this.scene.up].sort((a, b) => reached(b) - reached(a));
     this.hold([], ['StoreRequest', 'Fetched']);
-    if (value !== undefined) return this.prepare(client, server, value);
-    this.tell(client, `route ${server}`);
-    this.tell(client, `read ${this.settings.key} ${reached(server) || 1}`);
+    if (resets) this.prepare(client, server, resets);
+    else this.readAll(client, server);
   }
 
-  /** Queues what must come before a write: a read of what the client has not seen, or that would stay as a sibling, and
-   * the key's starting value. A value of the visitor's is drawn as a write, so it waits for W and not for all.
-   * @param {string} client @param {string} server one whose messages no rule holds @param {string} [value] */
-  prepare(client, server, value) {
-    const {key, w} = this.settings;
+  /** Queues a read that waits for every replica within reach.
+   * @param {string} client @param {string} server @param {Partial<Settings>} [change] of the settings, for this read only */
+  readAll(client, server, change) {
+    const settings = {...this.settings, ...change};
+    const reached = this.scene.reach(server, replicasInRow(settings, this.scene.members));
+    this.tell(client, `route ${server}`);
+    if (change) this.setPolicy(client, settings);
+    this.tell(client, `read ${this.quotedKey} ${reached.length || 1}`);
+    if (change) this.setPolicy(client, this.settings);
+  }
+
+  /** Queues what must come before a write: a read of what the client has not seen, which would stay as a sibling, and the
+   * key's first value if it starts afresh. That value also replaces what former replicas hold.
+   * @param {string} client @param {string} server one whose messages no rule holds @param {boolean} resets */
+  prepare(client, server, resets) {
+    const {key} = this.settings;
     const reached = this.scene.reach(server, this.replicas);
+    const others = this.scene.reach(server).filter(id => !reached.includes(id));
     const seen = this.stateOf(client)?.seen[key] ?? [];
-    const hasNews = this.versionsAt(reached).some(it => !includes(this.options, seen, it));
-    if (hasNews || value !== undefined) this.tell(client, `route ${server}`);
-    if (hasNews) this.tell(client, `read ${key} ${reached.length}`);
-    if (value === undefined) return;
-    const level = Math.min(VALUES.includes(value) ? w : Infinity, reached.length || 1);
-    this.tell(client, `write ${key} ${quoteWord(value)} ${level}`);
+    const hasNews = (/** @type {string[]} */ ids) => this.versionsAt(ids).some(it => !includes(this.options, seen, it));
+    if (resets && hasNews(others))
+      this.readAll(client, server, {n: this.scene.members.length, sloppy: false, readRepair: false});
+    else if (hasNews(reached)) this.readAll(client, server);
+    else if (resets) this.tell(client, `route ${server}`);
+    if (resets) this.tell(client, `write ${this.quotedKey} ${FIRST_VALUE} ${reached.length || 1}`);
   }
 
   /** @param {string[]} ids @returns {Version[]} */

@@ -2,6 +2,7 @@
  * also right after Undo, a reload, or a visitor's own moves. */
 
 import {WRITER, roleOf} from '../../core/roles.js';
+import {preference, replicasInRow} from '../../lenses/quorum/versions.js';
 import {allSets, coordinatorOf} from './sets.js';
 
 /** @import {Facts} from '../../figure/row/facts.js' */
@@ -63,12 +64,14 @@ function withTwoWriters(facts) {
 /** @param {Facts} facts @returns {Try|undefined} */
 function withStandIn(facts) {
   const {scene, replicas, lastWrite, read, settings} = facts;
-  const rest = scene.members.slice(2);
   if (scene.cut.size && scene.members.some(id => facts.homesAt(id).length)) {
     const stale = !read && possibleSets(facts, settings.r).find(ids => facts.wouldBeStale(ids));
     return stale ? {name: 'then-read-behind', read: stale} : {name: 'then-hand-home', sides: []};
   }
   if (lastWrite?.quorum.some(id => !replicas.includes(id))) return undefined;
   if (settings.n !== 3) return beginnings(scene.members).sloppy;
-  return {name: 'then-stand-in', settings: {w: 2, r: 2}, sides: [scene.members.slice(0, 2), rest], write: [rest[0]]};
+  const apart = replicasInRow({key: settings.key, n: 2}, scene.members);
+  const sides = [apart, scene.members.filter(id => !apart.includes(id))];
+  const third = preference(settings.key, scene.members)[2];
+  return {name: 'then-stand-in', settings: {w: 2, r: 2}, sides, write: [third]};
 }

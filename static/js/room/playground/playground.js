@@ -10,11 +10,11 @@ import {MOST_SERVERS} from '../../figure/row/row.js';
 import {duringFaults, invitation} from '../../lenses/invitations.js';
 import {Scene} from '../../lenses/shared/scene.js';
 import {toAction} from '../actions/invitations.js';
-import {calculatorAddress} from '../quorum/addresses.js';
+import {calculatorAddress} from './addresses.js';
 import {commandsFor, deliveries} from './commands.js';
 import {Controls} from './controls.js';
 import {SERVERS, isUnderWay, nextTry} from './limits.js';
-import {coordinatorOf, middleOf, nearestSet} from './sets.js';
+import {coordinatorOf, middleOf, nearestSet, widestRepair} from './sets.js';
 
 /** @import {Ctx, Invitation, Invitations, Lens, View} from '../../types.js' */
 /** @import {Aim, Side} from '../../figure/row/model.js' */
@@ -61,7 +61,8 @@ export class Playground extends ToldPlayground {
 
   /** @param {Facts} facts */
   suggestions(facts) {
-    return isUnderWay(facts) ? ['try-next'] : [];
+    if (isUnderWay(facts)) return ['try-next'];
+    return widestRepair(facts) ? ['repair-replicas'] : [];
   }
 
   /** @param {HTMLElement} root */
@@ -125,18 +126,21 @@ export class Playground extends ToldPlayground {
     return commandsFor(facts, move, departed);
   }
 
+  /** The button that brings the replicas up to date. @param {Facts|null} facts @param {Invitations} usual */
+  catchUpButton(facts, {cut: [heal]}) {
+    if (facts?.scene.cut.size) return duringFaults(heal);
+    if (facts && widestRepair(facts))
+      return this.button('repair-replicas', 'heal', it => this.commands(it, {repairs: true}));
+    return this.button('deliver-late', 'network', deliveries);
+  }
+
   /** The third button ends a cut while there is one, and the fourth a crash. @param {Invitations} usual @returns {Invitations} */
   invitations(usual) {
     const {view} = this.ctx.playhead.shown;
     const facts = view && this.factsAt(view);
     const ask = this.button('write', 'ask', it => this.commands(it, {write: this.aim(it, 'w').ids}));
     const read = this.button('read', 'ask', it => this.commands(it, {read: this.aim(it, 'r').ids}));
-    const [heal] = usual.cut;
-    const calm = [
-      ask,
-      read,
-      facts?.scene.cut.size ? duringFaults(heal) : this.button('deliver-late', 'network', deliveries),
-    ];
+    const calm = [ask, read, this.catchUpButton(facts, usual)];
     if (facts?.scene.members.length === SERVERS) {
       if (!facts.scene.waiting.length) this.offered = nextTry(facts).name;
       const next = this.button('try-next', 'story', it => this.commands(it, nextTry(it)));

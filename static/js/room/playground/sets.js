@@ -1,5 +1,9 @@
-/** The sets of replicas that can be the first to answer a request. */
+/** The sets of replicas that can be the first to answer a request, and those that a repair can fill. */
 
+import {includes} from '../../lenses/quorum/versions.js';
+
+/** @import {Facts} from '../../figure/row/facts.js' */
+/** @import {Version} from '../../lenses/quorum/versions.js' */
 /** @import {Scene} from '../../lenses/shared/scene.js' */
 
 /** @param {string[]} ids @param {number} size @returns {string[][]} */
@@ -30,4 +34,21 @@ export function nearestSet(scene, replicas, size, at) {
   const running = nearestFirst(scene, replicas, at).filter(id => scene.up.includes(id));
   const chosen = scene.reach(running[0], running).slice(0, size);
   return replicas.filter(id => chosen.includes(id));
+}
+
+/** The coordinator through which a read of all replicas fills the most of them, or undefined if it would fill none. A replica
+ * does not count if what it lacks is already on its way. @param {Facts} facts */
+export function widestRepair(facts) {
+  const {scene, replicas, options, settings} = facts;
+  const copies = scene.flying.filter(({type, fields}) => type === 'StoreRequest' && fields.key === settings.key);
+  /** @type {(id: string) => Version[]} */
+  const expected = id => [...facts.versionsAt(id), ...copies.flatMap(m => (m.dst === id ? m.fields.versions : []))];
+  const repairs = replicas
+    .filter(id => scene.up.includes(id))
+    .map(server => {
+      const reached = scene.reach(server, replicas);
+      const found = reached.flatMap(id => facts.versionsAt(id));
+      return {server, lacking: reached.filter(id => found.some(it => !includes(options, expected(id), it)))};
+    });
+  return repairs.filter(({lacking}) => lacking.length).sort((a, b) => b.lacking.length - a.lacking.length)[0];
 }

@@ -7,7 +7,7 @@ import {Unreadable} from '../../core/unreadable.js';
 import {CLASSICS, available, mayFail, minutesAYear, probabilityOfMissing, unavailable} from './formulas.js';
 import {outage, percent, percentOfTrials, time} from './numbers.js';
 import {steppersOf} from '../playground/stepper.js';
-import {liveAddress, tabAddress} from './addresses.js';
+import {liveAddress, tabAddress} from '../playground/addresses.js';
 import {Card, sets} from './card.js';
 import {comparison} from './comparison.js';
 import {MOST_NODES, NAMES, SYSTEMS, fitOf, fromLink, parseValue, toLink} from './settings.js';

@@ -6,7 +6,7 @@ import {drawShapes} from '../../figure/board/shapes.js';
 import {RowLayout} from '../../figure/row/layout.js';
 import {formulaText, shapesOver, shapesUnder} from '../../figure/row/shapes.js';
 import {steppersOf} from '../playground/stepper.js';
-import {liveAddress} from './addresses.js';
+import {liveAddress} from '../playground/addresses.js';
 import {choose, overlap} from './formulas.js';
 import {MOST_NODES} from './settings.js';
 

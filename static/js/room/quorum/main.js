@@ -2,7 +2,7 @@
 
 import {byId, mountPage} from '../../pages/page.js';
 import {startFolds} from '../../pages/unfold.js';
-import {liveAddress} from './addresses.js';
+import {liveAddress} from '../playground/addresses.js';
 import {Calculator} from './calculator.js';
 import {Finder} from './find.js';
 
