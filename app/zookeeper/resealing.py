@@ -39,7 +39,7 @@ def reseal(room: Room, secrets: Secrets) -> None:
         journal = [(seq, time, commands.get(text, text)) for seq, time, text in old.journal]
         start = _start_of(old)
         if start is not None and start not in starts:
-            starts[start] = sealed_keyframe(start, own)
+            starts[start] = sealed_keyframe(start, own) if secrets.ids or secrets.paths else start
         if journal == old.journal and starts[start] is start:
             continue
         try:
