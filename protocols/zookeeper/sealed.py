@@ -15,7 +15,7 @@ SEALED_SCHEME = "sealed"
 
 
 def is_sealed(data: bytes | None) -> bool:
-    return data is not None and data.startswith(MARK)
+    return isinstance(data, bytes) and data.startswith(MARK)
 
 
 def data_length(data: bytes | None) -> int:
