@@ -78,7 +78,7 @@ const within = (record, older) =>
 
 test('every record of every release is moved into the store, and nothing else is touched', async () => {
   const folder = new URL('../released/browser/', import.meta.url);
-  for (const name of readdirSync(folder)) {
+  for (const name of readdirSync(folder).filter(it => it.endsWith('.json'))) {
     const sample = JSON.parse(readFileSync(new URL(name, folder), 'utf8'));
     store(sample);
     const tab = await openTab();
