@@ -136,7 +136,7 @@ def _play_both_games(page: Page, address: str) -> None:
         for file in sorted(SITE.glob(f"api/lessons/{name}/steps/*/play.json")):
             page.goto(f"{address}/lessons/{name}/#{file.parent.name}")
             _play_with_a_mistake(page, json.loads(file.read_bytes()))
-    page.evaluate("localStorage.removeItem('quorumscope.build')")  # or it resumes at its end
+    page.evaluate("localStorage.removeItem('quorumscope.progress.game:build-it')")  # or it resumes at its end
     page.goto(f"{address}/lessons/build-it/")
     begin(page)
     for decision in DECISIONS:

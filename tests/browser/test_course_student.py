@@ -13,6 +13,7 @@ from tests.browser.conftest import PHONE, WIDE
 from tests.browser.levels import press_move
 from tests.browser.moves import play, to_screen
 from tests.browser.pages import barriers, check_looks, in_header
+from tests.browser.test_lessons import having_read
 from tests.browser.test_workbench import PROMISE, START_MS, change
 from tests.serving import Served
 from tests.teach.courses.term import LAB, PLAN, SKILL, Term, in_days
@@ -243,6 +244,7 @@ def test_a_challenge_that_is_set_alone_offers_its_lesson(course: Term, device: D
 def test_a_lesson_with_skipped_predictions_and_a_challenge_in_its_room(course: Term, device: Device) -> None:
     course.assign(f"lesson:{LESSON}", "challenge:raft-election/majority")
     page = join(device(f"/course/{course.id}"))
+    page.evaluate(having_read(LESSON))
     start(page, "Lesson")
     expect(page.locator(".assigned")).to_contain_text("answer every prediction")
     in_header(page, "#steps li:last-child button").click()

@@ -5,13 +5,13 @@ from playwright.sync_api import expect
 
 from tests.browser.moves import to_screen
 from tests.browser.pages import barriers
-from tests.browser.test_lessons import lesson
+from tests.browser.test_lessons import having_read, lesson
 
 NOTE = "async it => (await import('/static/js/learn/progress/store.js')).progress.note(...it)"
 
 
 def test_a_chapter_ends_with_its_corrections_and_the_front_page_continues_there(open_page, served):
-    page = lesson(open_page, "/lessons/zk-sessions?path=zookeeper")
+    page = lesson(open_page, "/lessons/zk-sessions?path=zookeeper", script=having_read("zk-sessions"))
     expect(page.locator(".l-path .l-kind")).to_contain_text("2.2")
     page.locator(".l-path button").click()
     page.keyboard.press("End")

@@ -25,6 +25,13 @@ def lesson(open_page: OpenPage, path: str = RAFT, **options: object) -> Page:
     return page
 
 
+def having_read(*names: str, far: int = 99) -> str:
+    """Return a script after which these lessons' steps count as read, so that a test can jump past them."""
+    return "".join(
+        f"localStorage['quorumscope.progress.lesson:{it}'] ??= '{{\"far\": {far}}}';" for it in names
+    )
+
+
 def card(page: Page) -> str:
     return page.locator("#card").get_attribute("data-phase") or ""
 
@@ -284,7 +291,7 @@ def test_on_a_small_phone_a_long_challenge_begins_without_scrolling(open_page: O
 
 @pytest.mark.slow
 def test_on_a_phone_nothing_covers_the_way_to_practice(open_page: OpenPage) -> None:
-    page = lesson(open_page, "/lessons/pigeons", size=PHONE)
+    page = lesson(open_page, "/lessons/pigeons", size=PHONE, script=having_read("pigeons"))
     in_header(page, "#steps li:last-child button").click()
     to_screen(page, "ending")
     above, button, below = (page.locator(it).bounding_box() for it in (".l-caption", "#practise", ".l-bar"))

@@ -9,11 +9,11 @@ from app.texts import catalogue
 from tests.browser.held import on_lesson, on_plan
 from tests.browser.moves import to_screen
 from tests.browser.pages import barriers, from_menu
-from tests.browser.test_lessons import lesson
+from tests.browser.test_lessons import having_read, lesson
 
 
 def test_a_path_opens_with_the_problem_leaves_out_steps_and_ends_with_the_rules(open_page):
-    page = lesson(open_page, "/lessons/3pc-partition?path=short")
+    page = lesson(open_page, "/lessons/3pc-partition?path=short", script=having_read("3pc-partition", far=6))
     expect(page.locator(".l-path h2")).to_have_text(paths()["short"]["3pc"][1].en[0])
     assert not barriers(page)
     page.keyboard.press("ArrowRight")

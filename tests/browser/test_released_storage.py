@@ -70,7 +70,7 @@ def test_an_exam_taken_under_the_earlier_rule_keeps_its_result(open_page: OpenPa
 @pytest.mark.slow
 def test_the_earlier_result_comes_along_in_a_file(open_page: OpenPage, served: Served) -> None:
     page = opened(open_page, sample("492d1f10"), "/lessons")
-    load = "async text => (await import('/static/js/learn/progress/store.js')).progress.load(text)"
+    load = "async text => (await import('/static/js/learn/progress/file.js')).loadProgress(text)"
     page.evaluate(load, sample("0bf66497")["quorumscope.lessons"])
     page.goto(f"{served.address}/exam")
     expect(page.get_by_text(EARLIER)).to_have_count(4)

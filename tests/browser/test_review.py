@@ -11,7 +11,7 @@ from app.learn.topics.source import topics
 from tests.browser.moves import play
 from tests.browser.pages import barriers
 from tests.browser.sizes import PHONE
-from tests.browser.test_lessons import lesson
+from tests.browser.test_lessons import having_read, lesson
 from tests.browser.test_practice import answer, key_of, next_question, with_progress
 
 A_DAY_LATER = """() => {
@@ -49,7 +49,9 @@ def ending(open_page, name, path, **options):
 
 
 def test_wrong_guesses_come_back_the_next_day_and_leave_the_lesson_as_it_was(open_page, served):
-    page = lesson(open_page, "/lessons/two-phases?path=short#veto", size=PHONE)
+    page = lesson(
+        open_page, "/lessons/two-phases?path=short#veto", size=PHONE, script=having_read("two-phases", far=5)
+    )
     guess(page, served, False)
     page.get_by_role("button", name="Answer again").click()
     guess(page, served, True)
@@ -118,6 +120,7 @@ def test_practice_waits_for_the_lesson_that_teaches_it(open_page, served):
     assert not barriers(page)
     page.locator("#choice").get_by_role("link", name="Paxos").click()
     expect(page.locator("#untaught")).to_contain_text("Paxos: why it is safe")
+    page.evaluate(having_read("paxos-safe"))
     page.goto(f"{served.address}/lessons/paxos-safe?path=short#lesson.end")
     page.locator("#practise").click()
     for number in range(5):
@@ -157,6 +160,7 @@ def test_an_ending_names_the_challenge_that_the_path_leaves_out_and_the_optional
     page.locator("#optional").click()
     expect(page.locator(".l-path .l-kind")).to_contain_text("optional lesson")
     page.keyboard.press("Escape")
+    page.evaluate("localStorage.clear();" + having_read("2pc-blocks", "2pc-single-point"))
     page.evaluate("location.hash = 'lesson.end'")
     expect(page.locator("#practise")).to_have_attribute("href", "/practice/commit-recovery")
     expect(page.locator("a#next")).to_have_attribute("href", "/lessons/2pc-lost-commit?path=zookeeper")

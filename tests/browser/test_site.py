@@ -47,6 +47,7 @@ PAGES = (
     *("/", "/live", "/open", "/rooms/", "/lessons", "/lessons/raft-election", "/lessons/raft-election/text"),
     *("/compare", "/museum", "/join", "/quorum", "/foundations", "/embed/", "/offline/", "/search"),
     *("/practice/rules/tired-of-waiting", "/lessons/shop-close", "/lessons/shop-split", "/topics/raft"),
+    *("/lessons/break-it", "/lessons/build-it"),
 )
 OPENED = {"/live", "/rooms/", "/compare", "/open"}
 """Those that other tests open."""
@@ -102,7 +103,7 @@ async def write(folder: Path, effort: int = QUICK) -> None:
     played = {f"/api/scenarios/{scene}/recording" for scene in (SCENARIO, "10-course-one-server")}
     lesson = {"/api/lessons/raft-election", "/api/lessons/raft-election/recording"}
     lesson |= {"/api/lessons/break-crash", "/api/lessons/break-crash/recording"}
-    lesson |= {*static_turns(app.state.lessons)}
+    lesson |= {*static_turns(app.state.lessons), "/api/lessons/build-it/game", "/review.json", "/paths.json"}
     recordings = {f"/api/protocols/{name}/recording" for name in PROTOCOLS}
     maps = {"/api/protocols/2pc/map", "/api/protocols/2pc/map/0"}
     for address in {"/api/protocols", *STATIC_ANSWERS, *played, *lesson, *recordings, *maps}:

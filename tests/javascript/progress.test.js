@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import {readFileSync, readdirSync} from 'node:fs';
 import {beforeEach, test} from 'node:test';
+import {gunzipSync} from 'node:zlib';
 import {UNTOUCHED, nextAim, seedFor} from '../../static/js/learn/progress/mastery.js';
 
 let isFull = false;
@@ -21,15 +22,21 @@ const store = values =>
 let [tabs, asked] = [0, 0];
 Object.defineProperty(globalThis, 'navigator', {value: {storage: {persist: async () => asked++}}});
 const openTab = async () => (await import(`../../static/js/learn/progress/store.js?${tabs++}`)).progress;
-const tasksIn = tab => JSON.parse(tab.asFile()).tasks;
+const tasksIn = tab => JSON.parse(JSON.stringify(Object.fromEntries(tab.entries())));
 
-let progress;
-beforeEach(async () => {
+store({});
+const {progress} = await import('../../static/js/learn/progress/store.js');
+const {loadProgress, progressAsFile} = await import('../../static/js/learn/progress/file.js');
+const SAMPLES = new URL('../released/browser/', import.meta.url);
+const played = JSON.parse(gunzipSync(readFileSync(new URL('1.4.0/played.json.gz', SAMPLES))));
+
+beforeEach(() => {
   isFull = false;
   store({});
-  progress = await openTab();
+  progress.forget();
 });
 
+const fileOf = tasks => JSON.stringify({version: 2, tasks});
 const skill = {...UNTOUCHED, answered: 3, points: 2, day: 9, suspected: {own: 2}, seen: ['a']};
 const score = {when: '2026-01-02T03:04:05.000Z', right: 4, of: 12};
 
@@ -47,12 +54,12 @@ test('the file has every kind, all of it is forgotten, and loading twice adds no
   progress.note('lab', 'acceptor/promise', {source: '# mine', hints: 1});
   progress.attempt('skill', 'paxos-value', skill);
   progress.attempt('exam', 'timed', {scores: [score]});
-  const file = progress.asFile();
+  const file = progressAsFile();
   progress.forget();
   assert.deepEqual(Object.keys(localStorage), []);
-  assert.deepEqual(progress.load(file), ['challenge', 'exam', 'lab', 'lesson', 'level', 'skill']);
-  progress.load(file);
-  assert.equal(progress.asFile(), file);
+  assert.deepEqual(loadProgress(file).kinds, ['challenge', 'exam', 'lab', 'lesson', 'level', 'skill']);
+  loadProgress(file);
+  assert.equal(progressAsFile(), file);
 });
 
 test('a released file takes nothing away', () => {
@@ -62,7 +69,7 @@ test('a released file takes nothing away', () => {
   const again = {votes: {round: 1, due: 5}};
   const levels = {a: {right: true, moves: 4}, b: {right: true, moves: 9}, c: null, '<': {right: true}};
   const practice = {skills: {quorum: {...skill, day: 8, points: 9, seen: ['b']}}, exams: [score]};
-  const kinds = progress.load(JSON.stringify({version: 1, lessons: {raft: {again}}, levels, practice}));
+  const {kinds} = loadProgress(JSON.stringify({version: 1, lessons: {raft: {again}}, levels, practice}));
   assert.deepEqual(kinds, ['lesson', 'level', 'level', 'skill', 'exam']);
   assert.deepEqual(progress.of('skill', 'quorum'), {...skill, seen: ['a', 'b']});
   assert.deepEqual(progress.of('lesson', 'raft').again, again);
@@ -77,9 +84,8 @@ const within = (record, older) =>
     : record;
 
 test('every record of every release is moved into the store, and nothing else is touched', async () => {
-  const folder = new URL('../released/browser/', import.meta.url);
-  for (const name of readdirSync(folder).filter(it => it.endsWith('.json'))) {
-    const sample = JSON.parse(readFileSync(new URL(name, folder), 'utf8'));
+  const names = readdirSync(SAMPLES).filter(it => it.endsWith('.json'));
+  for (const sample of [...names.map(it => JSON.parse(readFileSync(new URL(it, SAMPLES)))), played.localStorage]) {
     store(sample);
     const tab = await openTab();
     for (const [key, text] of Object.entries(sample)) {
@@ -96,12 +102,19 @@ test('every record of every release is moved into the store, and nothing else is
         for (const level in data) assert.deepEqual(tab.of('level', level), {...data[level], proof: []});
       else if (kind === 'practice')
         for (const it in data.skills) assert.deepEqual(tab.of('skill', it), data.skills[it]);
-      else if (kind === 'progress') {
+      else if (kind === 'build') assert.deepEqual(tab.of('game', 'build-it'), {...data, path: data.path.split(',')});
+      else if (kind === 'latest-stop') assert.deepEqual(within(tab.of('latest', 'place'), data), data);
+      else if (kind === 'round') assert.equal(tab.of('run', rest).address, text);
+      else if (kind === 'draft') assert.deepEqual({...tab.of('draft', rest), id: rest}, data);
+      else if (kind === 'shop') {
+        const {lesson, step, struck, ...final} = data;
+        assert.deepEqual(tab.of('ending', `${lesson}/${step}`)[struck ? 'struck' : 'played'], final);
+      } else if (kind === 'progress') {
         const [task, name] = rest.split(':');
         assert.deepEqual(within(tab.of(task, name), data), data, key);
       } else assert.equal(localStorage[key], text);
     }
-    assert.equal(tab.of('lesson', 'silence').answers.cut, 'anna');
+    if (sample !== played.localStorage) assert.equal(tab.of('lesson', 'silence').answers.cut, 'anna');
     tab.forget();
     assert.deepEqual(tasksIn(await openTab()), {});
   }
@@ -130,15 +143,101 @@ test('with a full storage, progress lasts as long as the page, and released keys
 });
 
 test('damaged progress is read as far as it makes sense', () => {
-  for (const text of ['', '[1]', 'null', '{"version": 3, "tasks": {}}']) assert.equal(progress.load(text), null);
   const tasks = {
     'skill:a': null,
     'skill:b': {points: 1e9, interval: -4, seen: 7},
     'constructor:c': {},
+    'run:a': {address: 'javascript:alert(1)//rooms/'},
+    'run:b': {address: '//example.org/rooms/a'},
+    'ending:a/b': {played: {scene: 1}},
+    'sitting:exam': {open: {sheets: [{}], responses: [null], at: 0}},
     'exam:timed': {scores: [null, {when: 'x'}]},
   };
-  progress.load(JSON.stringify({version: 2, tasks}));
-  assert.deepEqual(tasksIn(progress), {'exam:timed': {scores: []}, 'skill:b': {...UNTOUCHED, points: 18}});
+  assert.equal(loadProgress(fileOf(tasks)).skipped, 2);
+  assert.deepEqual(tasksIn(progress), {
+    'exam:timed': {scores: []},
+    'skill:b': {...UNTOUCHED, points: 18},
+    'run:a': {address: ''},
+    'run:b': {address: ''},
+    'ending:a/b': {played: null, struck: null},
+    'sitting:exam': {open: null},
+  });
+});
+
+test('a file that is not loaded says why, wherever it is cut', () => {
+  const file = readFileSync(new URL('1.4.0/progress-file.json', SAMPLES), 'utf8');
+  for (const whole of [file, JSON.stringify(JSON.parse(file), null, 2)])
+    for (let end = 14; end < whole.length; end++) assert.equal(loadProgress(whole.slice(0, end)), 'damaged');
+  for (const text of ['', '\r\n', progressAsFile()]) assert.equal(loadProgress(text), 'empty');
+  for (const text of ['[1]', 'null', 'name,mark', '{"version": 2, "tasks": [1]}'])
+    assert.equal(loadProgress(text), 'wrong');
+  assert.equal(loadProgress('{"version": 3, "tasks": {}}'), 'newer');
+  assert.ok(progress.isEmpty());
+  loadProgress(file);
+  for (const [id, record] of Object.entries(JSON.parse(file).tasks))
+    assert.deepEqual(within(tasksIn(progress)[id], record), record);
+});
+
+test('a file of 6,000 records is loaded whole, and a full storage counts what it has refused', () => {
+  const file = fileOf(Object.fromEntries(Array.from({length: 6000}, (_, i) => [`challenge:a/${i}`, {solved: true}])));
+  loadProgress(file);
+  assert.deepEqual([Object.keys(localStorage).length, progress.countUnsaved()], [6000, 0]);
+  progress.forget();
+  isFull = true;
+  loadProgress(file);
+  assert.equal(progress.countUnsaved(), 6000);
+});
+
+test('of two places in Build it the farther stays, however many wrong choices the other has', () => {
+  const [lost, ahead] = [
+    ['need-boss', 'need-deputy', 'need-one', 'need-two'],
+    ['need-two', 'conflict-rank'],
+  ];
+  for (const paths of [
+    [lost, ahead],
+    [ahead, lost],
+  ]) {
+    progress.forget();
+    for (const path of paths) loadProgress(fileOf({'game:build-it': {path}}));
+    assert.deepEqual(progress.of('game', 'build-it').path, ahead);
+  }
+});
+
+test('a step is unread only if it is unread in both browsers', () => {
+  const lessons = [
+    {at: 'a', far: 2},
+    {at: 'a', far: 6, unread: [0, 1, 2, 3, 5]},
+    {at: 'f', far: 5, unread: [0, 3, 4]},
+  ];
+  for (const order of [lessons, lessons.toReversed()]) {
+    progress.forget();
+    for (const lesson of order) loadProgress(fileOf({'lesson:a': lesson}));
+    assert.deepEqual(within(progress.of('lesson', 'a'), {far: 0, unread: 0}), {far: 6, unread: [3]});
+  }
+});
+
+test('code from a file that differs from the code here becomes a draft, once', () => {
+  progress.note('lab', 'acceptor/promise', {source: '# lab at home'});
+  progress.note('draft', 'a', {source: '# ring at home'});
+  const file = fileOf({'lab:acceptor/promise': {source: '# lab at school'}, 'draft:a': {source: '# ring at school'}});
+  for (const _ of [1, 2]) loadProgress(file);
+  const drafts = progress.names('draft').map(id => progress.of('draft', id).source);
+  assert.deepEqual(drafts.sort(), ['# lab at school', '# ring at home', '# ring at school']);
+  assert.equal(progress.of('lab', 'acceptor/promise').source, '# lab at home');
+});
+
+test("an author's key stays, however many other lessons are opened", async () => {
+  const {knownLessons, remember} = await import('../../static/js/learn/lesson/own.js');
+  remember({name: 'mine', title: {}, steps: [], key: 'k'});
+  for (let i = 0; i < 60; i++) remember({name: `other-${i}`, title: {}, steps: []});
+  assert.deepEqual([knownLessons().length, knownLessons().at(-1).key], [51, 'k']);
+});
+
+test('no draft makes room for another', async () => {
+  globalThis.addEventListener ??= () => {};
+  const {storeDraft} = await import('../../static/js/learn/workbench/drafts.js');
+  for (let i = 0; i < 30; i++) storeDraft({name: 'ring', source: `# ${i}`, scenario: ''});
+  assert.equal(progress.names('draft').length, 30);
 });
 
 test('the first questions try each wrong rule, with seeds laid out as in Python', () => {

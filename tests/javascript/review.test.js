@@ -14,6 +14,7 @@ class Storage {
 }
 Object.defineProperty(globalThis, 'localStorage', {value: new Storage(), configurable: true});
 const {progress} = await import('../../static/js/learn/progress/store.js');
+const {loadProgress, progressAsFile} = await import('../../static/js/learn/progress/file.js');
 const {duePredictions, judgeStoredAnswer, noteGuess, noteLessonGuess, unjudged} = await import(
   '../../static/js/learn/progress/guesses.js'
 );
@@ -75,20 +76,20 @@ test('what has not come back yet goes first', () => {
 test('a file carries wrong guesses, and an old one does not revive them', () => {
   noteGuess(inCap('a'), false);
   noteGuess({kind: 'topic', name: 'raft', id: 'predict'}, false);
-  const old = progress.asFile();
+  const old = progressAsFile();
   progress.forget();
-  progress.load(old);
+  loadProgress(old);
   onDay(1);
   assert.deepEqual(due(), ['a', 'predict']);
   progress.forget(['topic:raft']);
   daysAsked([true, true, true]);
-  const recent = progress.asFile();
+  const recent = progressAsFile();
   for (const files of [
     [old, recent],
     [recent, old],
   ]) {
     progress.forget();
-    for (const file of files) progress.load(file);
+    for (const file of files) loadProgress(file);
     assert.deepEqual(due(), ['predict']);
   }
 });

@@ -1,9 +1,11 @@
-/** One sitting of the exam: a fresh question of each chosen skill, the answers so far, and the deadline. It survives a reload. */
+/** One sitting of the exam: a fresh question of each chosen skill, the answers so far, and the deadline.
+ * It survives a reload, and from its first answer until it is handed in, it is part of the progress. */
 
+import {inTab} from '../../core/keeping.js';
 import {grade} from '../practice/grade.js';
 import {recordAnswer} from '../progress/answers.js';
 import {freshSheet} from '../practice/source.js';
-import {progress} from '../progress/store.js';
+import {SITTING_KEY, progress} from '../progress/store.js';
 import {EXTENSION_MINUTES, NO_LIMIT, USUAL_MINUTES} from './time.js';
 
 /** @typedef {import('../practice/types.js').Response} Response */
@@ -11,7 +13,6 @@ import {EXTENSION_MINUTES, NO_LIMIT, USUAL_MINUTES} from './time.js';
  * @typedef {{sheets: import('../practice/source.js').Sheet[], responses: (Response|null)[], at: number, deadline: number|null,
  *   isOver: boolean, began: number}} Sitting */
 
-const KEY = 'quorumscope.exam.sitting';
 const MINUTE_MS = 60_000;
 /** Every sitting has this difficulty, so that scores can be compared. */
 const DIFFICULTY = 2;
@@ -74,22 +75,19 @@ export function finish(sitting) {
   sitting.isOver = true;
 }
 
-/** @param {Sitting|null} sitting */
+/** @param {Sitting} sitting */
 export function save(sitting) {
-  try {
-    sessionStorage.setItem(KEY, JSON.stringify(sitting));
-  } catch {
-    /* the exam then lasts as long as the page */
-  }
+  inTab.write(SITTING_KEY, sitting);
+  if (!sitting.isOver && sitting.responses.some(Boolean)) progress.note('sitting', 'exam', {open: sitting});
+  else if (progress.of('sitting', 'exam').open?.began === sitting.began) progress.forget(['sitting:exam']);
 }
 
 /** @returns {Sitting|null} */
 export function restore() {
-  try {
-    const stored = JSON.parse(sessionStorage.getItem(KEY) ?? 'null');
-    // A sitting of an earlier version has no `began`, and the usual time.
-    return stored && {began: stored.deadline - USUAL_MINUTES * MINUTE_MS, ...stored};
-  } catch {
-    return null;
-  }
+  const {open} = progress.of('sitting', 'exam');
+  // An older file can bring back a sitting that has been handed in since.
+  if (open && !progress.of('exam', 'timed').scores.some(it => Date.parse(it.when) === open.began)) return open;
+  const stored = inTab.readJson(SITTING_KEY);
+  // A sitting of an earlier version has no `began`, and the usual time.
+  return stored && {began: stored.deadline - USUAL_MINUTES * MINUTE_MS, ...stored};
 }

@@ -22,8 +22,8 @@ const button = ({i18n}, name, press, className = 'button') =>
 export function head(page) {
   const {path, free, discarded} = page;
   if (free) return button(page, path.length ? 'go.back' : 'own', () => page.open(path), 'quiet');
-  if (!path.length) return discarded.length ? button(page, 'undo', () => page.open(discarded), 'quiet') : nothing;
-  return button(page, 'undo', () => page.open(path.slice(0, -1)), 'quiet');
+  if (!path.length) return discarded.length ? button(page, 'undo', () => page.moveTo(discarded), 'quiet') : nothing;
+  return button(page, 'undo', () => page.moveTo(path.slice(0, -1)), 'quiet');
 }
 
 /** What a phone has in its menu. @param {BuildPage} page */

@@ -6,9 +6,7 @@ import {byId, mountPage} from '../../pages/page.js';
 import {assigned} from '../progress/assigned.js';
 import {assignmentBar} from '../progress/barplace.js';
 import {progress} from '../progress/store.js';
-import {BuildPage} from './page.js';
-
-const CHALLENGE = 'build-it/paxos';
+import {BuildPage, CHALLENGE} from './page.js';
 
 const root = byId('build');
 const fetchGame = () => fetchJson('/api/lessons/build-it/game');

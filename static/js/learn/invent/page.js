@@ -4,7 +4,6 @@ import {render} from '../../../vendor/lit-html/lit-html.js';
 import {fetchJson, sentenceOf} from '../../core/api.js';
 import {addressForOthers} from '../../core/base.js';
 import {copy} from '../../core/clipboard.js';
-import {inBrowser} from '../../core/keeping.js';
 import {BEAT_KEYS, isShortcut, keyOf} from '../../core/keys.js';
 import {readingTime} from '../../core/reading.js';
 import {Story} from '../../core/story.js';
@@ -12,6 +11,8 @@ import {Player} from '../../figure/story/player.js';
 import {Trail} from '../../figure/story/trail.js';
 import {closeDrops, fitText, foldInto, inHeader} from '../../pages/frame.js';
 import {keepingFocus} from '../lesson/focus.js';
+import {rememberGame} from '../progress/games.js';
+import {progress} from '../progress/store.js';
 import {breakable} from '../shop/controls.js';
 import {frameAt, playable} from '../shop/story.js';
 import {beaten, buttons, head, lamps, lit, more, rules, title} from './controls.js';
@@ -33,8 +34,8 @@ import {BuildView} from './view.js';
 /** @import {Showing} from './path.js' */
 /** @import {Beat, Design, Game, Recording} from './types.js' */
 
-/** Where the visitor has left off, for a reload and for an address without a path. */
-const PLACE = 'quorumscope.build';
+const NAME = 'build-it';
+export const CHALLENGE = `${NAME}/paxos`;
 
 export class BuildPage {
   /** @type {string[]} */ path = [];
@@ -75,9 +76,9 @@ export class BuildPage {
     addEventListener('keydown', e => this.onKey(e));
     addEventListener('resize', () => this.draw());
     this.i18n.subscribe(() => this.draw());
-    const {path = '', unseen} = inBrowser.readJson(PLACE) ?? {};
-    const wanted = playablePath(this.game, linked.length ? linked : String(path).split(','));
-    this.open(wanted, wanted.length && path === wanted.join() ? unseen : undefined);
+    const {path, unseen} = progress.of('game', NAME);
+    const wanted = playablePath(this.game, linked.length ? linked : path);
+    this.open(wanted, wanted.length && path.join() === wanted.join() ? unseen : undefined);
     if (design) this.attack(design);
     else if (query.has('design') || this.path.length < linked.length) this.note(this.i18n.t('build.bad-link'));
   }
@@ -121,15 +122,23 @@ export class BuildPage {
     this.play(unseen ? showingsAt(this.game, path).slice(-unseen) : []);
   }
 
+  /** Only the visitor's own move changes their stored place. A link or an old tab does not.
+   * @param {string[]} path @param {number} [unseen] */
+  moveTo(path, unseen) {
+    progress.note('game', NAME, {path});
+    rememberGame(path.length ? CHALLENGE : '');
+    this.open(path, unseen);
+  }
+
   startOver() {
     this.discarded = this.path;
-    this.open([]);
+    this.moveTo([]);
   }
 
   /** @param {string} turn */
   choose(turn) {
     this.discarded = [];
-    this.open([...this.path, turn], Infinity);
+    this.moveTo([...this.path, turn], Infinity);
     if (this.game.turns[turn].question === NAMES) this.onWin(this.path);
   }
 
@@ -161,7 +170,8 @@ export class BuildPage {
   /** @param {Showing[]} queue @param {Showing|null} [replay] */
   play(queue, replay = null) {
     [this.queue, this.replay] = [queue, replay];
-    if (!this.free) inBrowser.write(PLACE, {path: this.path.join(), unseen: queue.length});
+    const isStored = this.path.length > 0 && this.path.join() === progress.of('game', NAME).path.join();
+    if (isStored && !this.free) progress.note('game', NAME, {unseen: queue.length});
     const {beats = [], moral} = this.showing ?? {};
     this.story = moral ? [...beats, {words: null, waves: [], card: ''}] : beats;
     this.note('');

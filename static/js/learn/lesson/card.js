@@ -14,6 +14,7 @@ import {drawEnding} from './ending.js';
 import {keepingFocus} from './focus.js';
 import {linkAfter} from './path.js';
 import {COURSE_ADDRESS, assigned} from '../progress/assigned.js';
+import {hasRead} from '../progress/kinds.js';
 import {progress} from '../progress/store.js';
 import {hasMoves, openChallenge, openRoom} from './source.js';
 import {TASK, allowed, isShown, isSolved} from './task.js';
@@ -31,7 +32,6 @@ const AFTER_BUILD_IT = 'paxos-parliament';
 export class Card {
   /** @param {HTMLElement} root @param {import('../../types.js').LessonCtx} ctx @param {Navigation} navigation */
   constructor(root, ctx, navigation) {
-    const {lesson} = navigation;
     this.root = root;
     this.ctx = ctx;
     this.navigation = navigation;
@@ -48,8 +48,6 @@ export class Card {
     this.wasLedToChoices = false;
     /** The step whose unsolved challenge is shown, or ''. */
     this.offered = '';
-    /** The furthest step that the learner had come to before this visit. */
-    this.knownUpTo = progress.of('lesson', lesson.name).far;
     this.trail = new Trail(ctx.i18n, ['back', 'pace'], it =>
       it === 'pace' ? navigation.changePace() : navigation.back(),
     );
@@ -332,7 +330,7 @@ export class Card {
   }
 
   ending() {
-    return drawEnding(this.navigation.lesson, this.navigation.without, this.ctx.i18n);
+    return drawEnding(this.navigation, this.ctx.i18n);
   }
 
   gameLink() {
@@ -344,8 +342,7 @@ export class Card {
   /** Homework can set a challenge alone, and then leads past the steps that prepare it. */
   context() {
     const {navigation, t} = this;
-    if (navigation.at <= this.knownUpTo + 1) this.knownUpTo = Math.max(this.knownUpTo, navigation.at);
-    if (!assigned || !navigation.step.challenge || navigation.at <= this.knownUpTo) return nothing;
+    if (!assigned || !navigation.step.challenge || !navigation.skipped.some(i => i < navigation.at)) return nothing;
     return html`<p class="l-notice l-context">${t('lesson.context', {at: navigation.at + 1})}
       <button type="button" class="quiet l-quiet" @click=${() => navigation.go(0, 'start')}>${t('lesson.context.begin')}</button></p>`;
   }
@@ -463,7 +460,7 @@ export class Card {
     const {route} = navigation;
     const name = [t('lesson.step', {at: route.indexOf(i) + 1, of: route.length}), more].filter(Boolean).join(', ');
     const kind = step.challenge ? 'challenge' : step.predict ? 'question' : '';
-    const past = i < navigation.at || i <= progress.of('lesson', navigation.lesson.name).far;
+    const past = i === navigation.at || hasRead(progress.of('lesson', navigation.lesson.name), i);
     return html`<li><button type="button" class="${className} ${kind} ${past ? 'past' : ''}" aria-label=${name} title=${name} aria-current=${i === navigation.at ? 'step' : nothing} @click=${() => navigation.go(i, 'start')}>${number}</button></li>`;
   }
 }

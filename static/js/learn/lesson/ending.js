@@ -1,4 +1,4 @@
-/** A lesson's last screen: the line to remember, what the path has left out, and the practice that fits. */
+/** A lesson's last screen: the line to remember, what was skipped or left out by the path, and the practice that fits. */
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {BASE} from '../../core/base.js';
@@ -55,11 +55,18 @@ function aside(lesson, i18n) {
   return html`<span class="l-aside"><span>${t('lesson.beside')} <a href="${BASE}/${play}">${t(`pages.text.${play.split('#')[0]}`)}</a></span></span>`;
 }
 
-/** @param {Lesson} lesson @param {string[]} without the steps that the path leaves out @param {I18n} i18n */
-export function drawEnding(lesson, without, i18n) {
+/** @param {Lesson} lesson @param {number[]} skipped indices of steps @param {I18n} i18n */
+function skippedLink({steps}, skipped, {t}) {
+  if (!skipped.length) return nothing;
+  return html`<a class="button" id="skipped" href="#${steps[skipped[0]].id}">${t('lesson.unread.go', {count: skipped.length})}</a>`;
+}
+
+/** @param {import('./navigation.js').Navigation} navigation @param {I18n} i18n */
+export function drawEnding({lesson, without, skipped}, i18n) {
   const {t} = i18n;
   const {remember, skills = []} = JSON.parse(document.body.dataset.ending ?? '{}');
-  const line = remember?.[i18n.lang()] ?? t('lesson.ending', {title: lesson.title[i18n.lang()]});
+  const params = {title: lesson.title[i18n.lang()], count: skipped.length};
+  const line = remember?.[i18n.lang()] ?? t(skipped.length ? 'lesson.unread' : 'lesson.ending', params);
   return html`<p class="l-caption" data-caption>${remember ? html`<b>${t('lesson.remember')}</b>${i18n.gap}` : nothing}${line}</p>
-    <p class="l-buttons">${practiceLink(lesson, skills, i18n)}${leftOutLinks(lesson, without, i18n)}${aside(lesson, i18n)}</p>`;
+    <p class="l-buttons">${skippedLink(lesson, skipped, i18n)}${practiceLink(lesson, skills, i18n)}${leftOutLinks(lesson, without, i18n)}${aside(lesson, i18n)}</p>`;
 }

@@ -8,6 +8,8 @@ import {Bring} from './bring.js';
 import {drawPath, pathOf} from './path-card.js';
 import {leavePath} from './path.js';
 import {isSolved} from './task.js';
+import {loadProgress, progressAsFile} from '../progress/file.js';
+import {challengeToContinue} from '../progress/games.js';
 import {currentPlace, isPassed} from '../progress/paths.js';
 import {progress} from '../progress/store.js';
 import {warnOfLoss} from '../progress/warning.js';
@@ -15,13 +17,14 @@ import {queryAll, byId, startPage} from '../../pages/page.js';
 import {startFolds} from '../../pages/unfold.js';
 import {countSolved} from '../workbench/labs.js';
 
-const MAX_FILE_BYTES = 5_000_000;
+/** More than a browser stores, in any encoding. */
+const MAX_FILE_MB = 50;
 
 /** @type {any} */
 let i18n;
 let said = '';
-/** What *Forget it* has removed, as a file, until the page is left. */
-let forgotten = '';
+/** What *Forget it* has removed, until the page is left. @type {import('../progress/released.js').Entries|null} */
+let forgotten = null;
 /** @type {Bring|null} */
 let bring = null;
 
@@ -48,7 +51,7 @@ function drawOne(el) {
   el.classList.toggle('done', mine.done);
   /** @type {HTMLElement} */ (el.querySelector('.le-state')).style.setProperty(
     '--part',
-    begun ? String(Math.min(1, (mine.far + 1) / names.length)) : '0',
+    begun ? String(Math.min(1, (mine.far + 1 - mine.unread.length) / names.length)) : '0',
   );
   /** @type {HTMLElement} */ (el.querySelector('.le-word')).textContent = words + (met && mine.done ? ` · ${met}` : '');
   const link = /** @type {HTMLAnchorElement} */ (el.querySelector('h3 a'));
@@ -68,16 +71,21 @@ function drawLab(el) {
   );
 }
 
+/** @param {HTMLElement} card of a game */
+const challengesOf = card => (card.dataset.game ?? '').split(' ');
+
 /** A game is won when all its challenges are solved. @param {HTMLElement} el */
 function drawGame(el) {
-  const met = (el.dataset.game ?? '').split(' ').map(id => progress.of('challenge', id).solved);
+  const met = challengesOf(el).map(id => progress.of('challenge', id).solved);
+  const isBegun = met.includes(true) || progress.of('game', challengesOf(el)[0].split('/')[0]).path.length > 0;
   const isWon = met.every(Boolean);
-  const key = isWon ? 'lessons.game.won' : met.includes(true) ? 'paths.continue' : 'lessons.game.play';
+  const key = isWon ? 'lessons.game.won' : isBegun ? 'paths.continue' : 'lessons.game.play';
   el.classList.toggle('done', isWon);
   /** @type {HTMLElement} */ (el.querySelector('.le-go')).textContent = i18n.t(key);
 }
 
-/** The main button continues the learner's path. Without a card for that, it is a link to the next lesson. */
+/** The main button continues the game that was just played, or else the learner's path.
+ * Without a card for that, it is a link to the next lesson. */
 function drawMainButton() {
   const place = currentPlace(Object.fromEntries(queryAll('[data-stops]').map(it => [it.dataset.path, pathOf(it)])));
   const onCard = document.querySelector(`.le-ways [data-path="${place?.name}"] .le-go`);
@@ -88,7 +96,8 @@ function drawMainButton() {
   next.href = link?.getAttribute('href') ?? place?.href ?? '';
   /** @type {HTMLElement} */ (next.querySelector('b')).textContent =
     link?.textContent ?? place?.next?.title[/** @type {'en'} */ (i18n.lang())] ?? '';
-  const main = next.hidden ? onCard : next;
+  const game = queryAll('[data-game]').find(card => challengesOf(card).includes(challengeToContinue()));
+  const main = game?.querySelector('.le-go') ?? (next.hidden ? onCard : next);
   for (const button of queryAll('.le-go, #continue')) button.classList.toggle('primary', button === main);
 }
 
@@ -136,23 +145,37 @@ function draw() {
 }
 
 function save() {
-  saveFile(new Blob([progress.asFile()], {type: 'application/json'}), 'quorumscope-progress.json');
+  saveFile(new Blob([progressAsFile()], {type: 'application/json'}), 'quorumscope-progress.json');
 }
 
 function forgetOrUndo() {
-  const file = progress.asFile();
-  if (forgotten) progress.load(forgotten);
+  const entries = progress.entries();
+  if (forgotten) progress.add(forgotten);
   else progress.forget();
-  forgotten = forgotten ? '' : file;
+  forgotten = forgotten ? null : entries;
   said = i18n.t(forgotten ? 'lessons.progress.forgotten' : 'lessons.progress.restored');
   draw();
 }
 
-/** @param {string[]} kinds of each record */
-function loadedText(kinds) {
+/** @param {ReturnType<progress['add']>} loaded */
+function loadedText({kinds, skipped}) {
   const counted = (/** @type {string} */ kind) =>
     i18n.t(`lessons.progress.has.${kind}`, {count: kinds.filter(it => it === kind).length});
-  return i18n.t('lessons.progress.loaded', {what: [...new Set(kinds)].map(counted)});
+  const unsaved = progress.countUnsaved();
+  const sentences = [];
+  if (kinds.length) sentences.push(i18n.t('lessons.progress.loaded', {what: [...new Set(kinds)].map(counted)}));
+  if (skipped) sentences.push(i18n.t('lessons.progress.skipped', {count: skipped}));
+  if (unsaved) sentences.push(i18n.t('lessons.progress.unsaved', {count: unsaved}));
+  return sentences.join(i18n.gap);
+}
+
+/** @param {File} file @returns {Promise<string>} what came of it */
+async function loadFile(file) {
+  if (file.size > MAX_FILE_MB * 1_000_000) return i18n.t('lessons.progress.large', {limit: MAX_FILE_MB});
+  const loaded = loadProgress(await readTextFile(file));
+  if (typeof loaded === 'string') return i18n.t(`lessons.progress.${loaded}`);
+  if (loaded.kinds.length) forgotten = null;
+  return loadedText(loaded);
 }
 
 /** @param {Event} e */
@@ -160,9 +183,7 @@ async function load(e) {
   const file = pickedFile(e);
   if (!file) return;
   try {
-    const kinds = file.size < MAX_FILE_BYTES ? progress.load(await readTextFile(file)) : null;
-    said = kinds?.length ? loadedText(kinds) : i18n.t('lessons.progress.wrong');
-    if (kinds) forgotten = '';
+    said = await loadFile(file);
   } catch (error) {
     said = /** @type {import('../../core/unreadable.js').Unreadable} */ (error).textIn(i18n);
   }

@@ -7,6 +7,7 @@
 
 import {Story} from '../../core/story.js';
 import {noteLessonGuess} from '../progress/guesses.js';
+import {hasRead} from '../progress/kinds.js';
 import {progress} from '../progress/store.js';
 import {beatsOfStep, directionOf, indexAt, isStill, lastRest} from '../../figure/beats.js';
 import {restMs} from '../../figure/story/machine.js';
@@ -350,10 +351,25 @@ export class Navigation {
     progress.attempt('lesson', name, {done: true}, {answers});
   }
 
+  /** The indices of the steps that the learner has passed over, by a link or by the step marks. */
+  get skipped() {
+    const {done, unread} = progress.of('lesson', this.lesson.name);
+    return done ? [] : this.route.filter(i => i !== this.at && unread.includes(i));
+  }
+
+  /** Records the place. A step is read once it was opened, and the last step once it was played. */
   note() {
-    const {name} = this.lesson;
-    progress.note('lesson', name, {at: this.step.id, far: Math.max(progress.of('lesson', name).far, this.at)});
-    if (this.step === this.lesson.steps.at(-1) && this.phase === 'done') this.finish();
+    const {name, steps} = this.lesson;
+    const before = progress.of('lesson', name);
+    const far = Math.max(before.far, this.at);
+    const end = steps.length - 1;
+    const isRead = (/** @type {number} */ i) =>
+      before.done || hasRead(before, i) || (i === this.at && (i < end || this.phase === 'done'));
+    const unread = this.route.filter(i => i <= far && !isRead(i));
+    const next = this.at === this.last && unread.length ? unread[0] : this.at;
+    progress.note('lesson', name, {at: steps[next].id, far, unread});
+    const isAtEnd = this.at === end && this.phase === 'done';
+    if (far >= end && !unread.length && (isAtEnd || before.unread.length)) this.finish();
     const hash = `#${this.step.id}`;
     if (location.hash !== hash) history.replaceState(null, '', hash);
   }

@@ -3,6 +3,7 @@
 
 import {BASE} from '../../core/base.js';
 import {session} from '../../core/page.js';
+import {challengeToContinue, rememberGame} from '../progress/games.js';
 import {rememberStop} from '../progress/paths.js';
 
 /** @typedef {Record<'en'|'zh', string>} Words */
@@ -34,6 +35,7 @@ export function followPath(lesson, stops) {
     session('path', 'course', JSON.stringify({...stops[path], path, lesson}));
     rememberStop(path, stops[path].follows ?? lesson);
   } else leavePath();
+  if (challengeToContinue()) rememberGame('');
   return stopAt(lesson);
 }
 

@@ -1,13 +1,11 @@
 /** The way through the first edition of *Break it*, whose rounds are played in rooms, and the runs that were kept of it. */
 
 import {BASE} from '../../core/base.js';
-import {inBrowser} from '../../core/keeping.js';
 import {withWaitNotice} from '../../core/loading.js';
+import {progress} from '../progress/store.js';
 import {fetchLesson, openChallenge} from './source.js';
 
 /** @import {Lesson} from './source.js' */
-
-const RUN = 'quorumscope.round.';
 
 /** The address of a new room for a round's first challenge. @param {string} name */
 async function openRound(name) {
@@ -25,7 +23,4 @@ export function nextRound(lesson, id) {
 }
 
 /** Notes this room as the one in which a round was played. @param {string} name */
-export const keepRun = name => inBrowser.write(RUN + name, location.pathname + location.hash);
-
-/** The address of that room, or ''. @param {string} name */
-export const runOf = name => inBrowser.read(RUN + name);
+export const keepRun = name => progress.note('run', name, {address: location.pathname + location.hash});

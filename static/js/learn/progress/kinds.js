@@ -6,9 +6,11 @@ import {migrate} from './migrations.js';
 
 /** When a prediction is asked again (guesses.js): `round` counts the right answers since the last wrong one, and `due` is
  * a day. @typedef {{round: number, due: number}} Again */
-/** `again` has an entry for each prediction that was answered. `earlierAnswer` is what was answered in a task of
+/** `at` is the id of the step at which to continue, and `far` the index of the farthest step that was opened. `unread` has
+ * the indices up to `far` of the steps that were skipped, and of the last step until it has been played.
+ * `again` has an entry for each prediction that was answered. `earlierAnswer` is what was answered in a task of
  * the exam while an answer alone could count.
- * @typedef {{at: string, far: number, done: boolean, answers: Record<string, string>,
+ * @typedef {{at: string, far: number, unread: number[], done: boolean, answers: Record<string, string>,
  *   again: Record<string, Again>, earlierAnswer: string, revision: number}} Lesson */
 /** `right`: the first verdict was right. `moves`: the fewest with which it was solved without the solution, or 0.
  * `proof`: the shortest such moves, which earlier releases did not store. `shown`: it was solved with the solution.
@@ -22,15 +24,29 @@ import {migrate} from './migrations.js';
  * @typedef {{exam: number, skills: string[], questions: number, session: Session}} Plan */
 /** How many answers each wrong rule of a skill has fitted, and the last such question.
  * @typedef {{rules: Record<string, {count: number, seed: number, generator: number}>}} Mistakes */
-/** @typedef {{lesson: Lesson, challenge: {solved: boolean}, level: Level, lab: Lab, skill: import('./mastery.js').Skill,
+/** The choices made in *Build it*, and how many recordings of the last choice are still to be played.
+ * @typedef {{path: string[], unseen: number}} Game */
+/** The last picture of an attack in the shop, and the moves that lead to it.
+ * @typedef {{moves: string[], scene: import('../shop/types.js').Scene, kind: 'won'|'held'|'broken',
+ *   stamp: import('../shop/types.js').Words}} Final */
+/** What *Continue* leads to: the `challenge` of a game, if that was played last, or else the `lesson` on a `path`. `at` is
+ * the time in milliseconds. @typedef {{path: string, lesson: string, challenge: string, at: number}} Latest */
+/** A program from the workbench, and the time in milliseconds at which it was changed.
+ * @typedef {{name: string, source: string, scenario: string, at: number}} Draft */
+/** @typedef {{game: Game, ending: {played: Final|null, struck: Final|null}, run: {address: string}, latest: Latest,
+ *   draft: Draft, sitting: {open: import('../exam/sitting.js').Sitting|null}, lesson: Lesson, challenge: {solved: boolean}, level: Level, lab: Lab, skill: import('./mastery.js').Skill,
  *   exam: {scores: Score[]}, plan: Plan, mistakes: Mistakes, topic: {again: Record<string, Again>}}} Records */
 
 const MAX_ENTRIES = 100;
 const MAX_SCORES = 20;
 const MAX_COUNT = 1_000_000;
+/** Only an address on this site may become a link. */
+const ROOM_ADDRESS = /^(\/[^/\\\s]+)*\/rooms\/\S*$/;
 
 /** @param {any} value */
 const count = (value, most = MAX_COUNT) => (Number.isInteger(value) ? Math.min(Math.max(value, 0), most) : 0);
+/** @param {unknown} value */
+const time = value => count(value, Number.MAX_SAFE_INTEGER);
 /** @param {unknown} value */
 const text = (value, length = 60) => (typeof value === 'string' ? value.slice(0, length) : '');
 /** @param {unknown} value @returns {any[]} */
@@ -63,6 +79,24 @@ function mergeAgain(here, added) {
   return Object.fromEntries(all.sort(([, a], [, b]) => answeredOn(a) - answeredOn(b)));
 }
 
+/** Whether the learner has seen a lesson's step. @param {Lesson} lesson @param {number} index */
+export const hasRead = ({at, far, unread}, index) => Boolean(at || far) && index <= far && !unread.includes(index);
+
+/** The id of a choice in *Build it* begins with its question, which wrong choices repeat. @param {Game} game */
+const questionsReached = ({path}) => new Set(path.map(id => id.split('-')[0])).size;
+
+/** @param {any} it @returns {Final|null} */
+const cleanFinal = it =>
+  Array.isArray(it?.scene?.servers) && it.stamp
+    ? {moves: names(it.moves), scene: it.scene, kind: it.kind, stamp: {en: text(it.stamp.en), zh: text(it.stamp.zh)}}
+    : null;
+
+/** @param {any} it */
+const isSitting = it =>
+  list(it?.sheets)[it?.at] &&
+  it.sheets.length === list(it.responses).length &&
+  list(it.sheets).every(sheet => sheet?.key && Array.isArray(sheet.question?.fields));
+
 /** @type {{[K in keyof Records]: {clean: (data: any, name: string) => Records[K], merge: (here: Records[K], added: Records[K]) => Records[K]}}} */
 export const KINDS = {
   lesson: {
@@ -70,6 +104,7 @@ export const KINDS = {
       migrate(name, {
         at: text(it.at),
         far: count(it.far),
+        unread: list(it.unread).slice(0, MAX_ENTRIES).filter(Number.isInteger),
         done: it.done === true,
         answers: table(it.answers, text),
         again: cleanAgain(it.again),
@@ -78,6 +113,7 @@ export const KINDS = {
       }),
     merge: (here, added) => ({
       ...(here.at && here.far >= added.far ? here : added),
+      unread: [...new Set([...here.unread, ...added.unread])].filter(i => !hasRead(here, i) && !hasRead(added, i)),
       done: here.done || added.done,
       answers: {...added.answers, ...here.answers},
       again: mergeAgain(here.again, added.again),
@@ -186,5 +222,35 @@ export const KINDS = {
   topic: {
     clean: it => ({again: cleanAgain(it.again)}),
     merge: (here, added) => ({again: mergeAgain(here.again, added.again)}),
+  },
+  game: {
+    clean: it => ({path: list(it.path).map(id => text(id)), unseen: count(it.unseen)}),
+    merge: (here, added) =>
+      (questionsReached(added) - questionsReached(here) || added.path.length - here.path.length) > 0 ? added : here,
+  },
+  ending: {
+    clean: it => ({played: cleanFinal(it.played), struck: cleanFinal(it.struck)}),
+    merge: (here, added) => ({played: here.played ?? added.played, struck: here.struck ?? added.struck}),
+  },
+  run: {
+    clean: ({address}) => ({address: ROOM_ADDRESS.exec(address)?.[0] ?? ''}),
+    merge: (here, added) => (here.address ? here : added),
+  },
+  latest: {
+    clean: it => ({path: text(it.path), lesson: text(it.lesson), challenge: text(it.challenge, 121), at: time(it.at)}),
+    merge: (here, added) => (added.at > here.at ? added : here),
+  },
+  draft: {
+    clean: it => ({
+      name: text(it.name, Infinity),
+      source: text(it.source, Infinity),
+      scenario: text(it.scenario, Infinity),
+      at: time(it.at),
+    }),
+    merge: here => here,
+  },
+  sitting: {
+    clean: ({open}) => ({open: isSitting(open) ? open : null}),
+    merge: (here, added) => (here.open ? here : added),
   },
 };

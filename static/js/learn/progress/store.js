@@ -1,17 +1,17 @@
-/** The learner's progress: one record for each task, under the id that the server has for it (`level:NAME`). */
+/** All that a learner has done, as records with ids such as `level:NAME`. A task has the id that the server has for it. */
 
-import {inBrowser, orElse} from '../../core/keeping.js';
+import {inBrowser, inTab} from '../../core/keeping.js';
 import {keepForGood} from '../../core/lasting.js';
 import {handIn} from './assigned.js';
 import {KINDS} from './kinds.js';
 import {StoredRecords, storedKeys} from './records.js';
-import {RELEASED_KEY, fromReleasedFile, fromReleasedKey} from './released.js';
+import {RELEASED_KEY, fromReleasedKey} from './released.js';
 
 /** @import {Records} from './kinds.js' */
 /** @typedef {keyof Records} Kind */
 
-const FILE_VERSION = 2;
-const MAX_RECORDS = 5000;
+/** The exam that this tab shows. Once it is over, only its score is progress. */
+export const SITTING_KEY = 'quorumscope.exam.sitting';
 const TASK_ID = /^([a-z]+):([a-z0-9-]{1,60}(?:\/.{1,60})?)$/;
 
 const records = new StoredRecords('quorumscope.progress.');
@@ -25,14 +25,37 @@ function merge(kind, name, data) {
   );
 }
 
-/** Adds the records that make sense, and returns the kind of each. @param {import('./released.js').Entries} entries */
-function mergeAll(entries) {
-  return entries.slice(0, MAX_RECORDS).flatMap(([id, data]) => {
+export const newDraftId = () => crypto.getRandomValues(new Uint32Array(1))[0].toString(36);
+
+/** Two versions of a program cannot be merged, so the added one becomes a draft, unless it is one already.
+ * @param {'lab'|'draft'} kind @param {string} name @param {object} data */
+function keepOtherVersion(kind, name, data) {
+  const added = KINDS.draft.clean({name, at: Date.now(), ...data}, name);
+  const isSame = (/** @type {{source?: string, scenario?: string}} */ {source, scenario = ''}) =>
+    source === added.source && scenario === added.scenario;
+  if (!added.source || isSame(progress.of(kind, name))) return false;
+  if (progress.names('draft').some(id => isSame(progress.of('draft', id)))) return false;
+  records.write(`draft:${newDraftId()}`, added);
+  return true;
+}
+
+/** Adds records from a file or from an earlier release. Returns the kind of each record that was added, and the number
+ * of those that make no sense. @param {import('./released.js').Entries} entries */
+function add(entries) {
+  /** @type {string[]} */ const kinds = [];
+  let skipped = 0;
+  for (const [id, data] of entries) {
     const [, kind, name] = TASK_ID.exec(id) ?? [];
-    if (!Object.hasOwn(KINDS, kind) || !data || typeof data !== 'object') return [];
+    if (!Object.hasOwn(KINDS, kind) || !data || typeof data !== 'object') {
+      skipped++;
+      continue;
+    }
     merge(/** @type {Kind} */ (kind), name, data);
-    return [kind];
-  });
+    kinds.push(kind);
+    if (kind === 'draft') keepOtherVersion(kind, name, data);
+    if (kind === 'lab' && keepOtherVersion(kind, name, data)) kinds.push('draft');
+  }
+  return {kinds, skipped};
 }
 
 export const progress = {
@@ -60,25 +83,24 @@ export const progress = {
   },
 
   /** @param {string[]} [tasks] their ids; without them, everything */
-  forget(tasks = records.ids()) {
-    for (const id of tasks) records.remove(id);
+  forget(tasks) {
+    for (const id of tasks ?? records.ids()) records.remove(id);
+    if (!tasks) inTab.write(SITTING_KEY, null);
   },
 
   isEmpty: () => !records.ids().length,
 
-  asFile: () =>
-    JSON.stringify({version: FILE_VERSION, tasks: Object.fromEntries(records.ids().map(id => [id, records.read(id)]))}),
+  /** @returns {import('./released.js').Entries} */
+  entries: () => records.ids().map(id => [id, records.read(id)]),
 
-  /** Adds a file to what is here. Returns the kind of each of its records, or null if it is no progress file. @param {string} text */
-  load(text) {
-    const file = orElse(() => JSON.parse(text), null);
-    if (file?.version === FILE_VERSION && file.tasks) return mergeAll(Object.entries(file.tasks));
-    return file?.version === 1 && file.lessons ? mergeAll(fromReleasedFile(file)) : null;
-  },
+  add,
+
+  /** How many records the browser has refused to store. They last as long as the page. */
+  countUnsaved: () => records.unsaved.size,
 };
 
 // A page of an earlier release may still be open, and write these keys again. Adding them twice does no harm.
 for (const key of storedKeys().filter(it => RELEASED_KEY.test(it))) {
-  mergeAll(fromReleasedKey(key, inBrowser.readJson(key)));
+  add(fromReleasedKey(key, inBrowser.read(key)));
   if (!records.unsaved.size) localStorage.removeItem(key);
 }

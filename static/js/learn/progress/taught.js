@@ -1,5 +1,6 @@
 /** Which skills the learner's lessons have taught (app/learn/practice/taught.py). */
 
+import {hasRead} from './kinds.js';
 import {progress} from './store.js';
 
 /** A step of a lesson, or null if this site lacks that lesson.
@@ -9,7 +10,7 @@ import {progress} from './store.js';
  * @typedef {{taught: Step[], later: {rule: string, difficulty: number, step: Step}[]}} Teaching */
 
 /** @param {Step} step */
-const isReached = step => step !== null && progress.of('lesson', step.lesson).far >= step.index;
+const isReached = step => step !== null && hasRead(progress.of('lesson', step.lesson), step.index);
 
 /** @param {Teaching} skill */
 export const isTaught = ({taught}) => taught.every(isReached);

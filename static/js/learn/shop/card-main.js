@@ -2,8 +2,8 @@
 
 import {homeAddress} from '../../core/base.js';
 import {copy} from '../../core/clipboard.js';
+import {orElse} from '../../core/keeping.js';
 import {byId, enable, mountPage, queryAll} from '../../pages/page.js';
-import {runOf} from '../lesson/rounds.js';
 import {progress} from '../progress/store.js';
 import {pageAddress} from './address.js';
 import {pictureOf} from './picture.js';
@@ -30,7 +30,7 @@ const partOf = (tile, selector) => /** @type {HTMLAnchorElement} */ (tile.queryS
 function finalsOf(tile) {
   const {round: lesson = ''} = tile.dataset;
   const solved = stepsOf(tile).filter(step => !openStepsOf(tile).includes(step));
-  const finals = solved.flatMap(step => [false, true].flatMap(struck => finalsAt({lesson, step, struck})));
+  const finals = solved.flatMap(step => finalsAt(lesson, step));
   return ['won', 'broken', 'held'].flatMap(kind => finals.filter(it => it.kind === kind));
 }
 
@@ -40,11 +40,13 @@ function drawTile(tile, i18n) {
   const finals = finalsOf(tile),
     [final] = finals,
     broken = finals.find(it => it.struck),
-    earlierRun = runOf(earlier);
+    earlierRun = progress.of('run', earlier).address;
   const start = {lesson, step: openStepsOf(tile)[0] ?? stepsOf(tile)[0], moves: [], struck: false};
-  const stamp = final?.stamp ? {kind: final.kind, words: final.stamp} : null;
+  // The scene may come from a damaged file.
+  const won =
+    final && orElse(() => pictureOf(final.scene, i18n, {stamp: {kind: final.kind, words: final.stamp}}), null);
   tile.classList.toggle('done', isDone(tile));
-  partOf(tile, '.r-picture').replaceChildren(pictureOf(final?.scene ?? JSON.parse(opening), i18n, {stamp}));
+  partOf(tile, '.r-picture').replaceChildren(won ?? pictureOf(JSON.parse(opening), i18n));
   partOf(tile, '.r-picture').href = pageAddress({...start, ...final});
   partOf(tile, '.r-play').href = pageAddress(start);
   partOf(tile, '.r-play').textContent = i18n.t(isDone(tile) ? 'rounds.again' : 'rounds.play');

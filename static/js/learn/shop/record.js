@@ -1,37 +1,36 @@
 /** What is kept of a solved round: progress, the final picture, and the report to a course or a class. */
 
 import {postJson} from '../../core/api.js';
-import {inBrowser} from '../../core/keeping.js';
 import {assigned} from '../progress/assigned.js';
+import {rememberGame} from '../progress/games.js';
 import {progress} from '../progress/store.js';
 
-/** @import {Ending, Scene, Turn} from './types.js' */
+/** @import {Turn} from './types.js' */
 /** @import {Place} from './address.js' */
-/** @typedef {Place & {scene: Scene, kind: Ending['kind'], stamp: Ending['stamp']}} Final */
 
 const REPORT_RETRY_MS = 3000;
 
-/** @param {Omit<Place, 'moves'>} place */
-const keyOf = ({lesson, step, struck}) => `quorumscope.shop.${lesson}/${step}${struck ? '/struck' : ''}`;
-
 /** @param {Turn} turn @param {Place} place */
 export function noteSolved(turn, place) {
-  const {lesson, step, next} = turn.round;
+  const {lesson, step, next, number} = turn.round;
   progress.attempt('challenge', `${lesson}/${step}`, {solved: true}, assigned ? {journal: turn.journal} : undefined);
   if (assigned && next?.lesson !== lesson) progress.attempt('lesson', lesson, {done: true}, {answers: {}});
+  if (number && !assigned) rememberGame(next ? `${next.lesson}/${next.step}` : '');
   noteFinal(turn, place);
 }
 
 /** An ending without a stamp is a miss, or comes after the win, as when the shop has been opened again.
  * @param {Turn} turn @param {Place} place */
-export function noteFinal({scene, ending}, place) {
-  if (ending?.stamp) inBrowser.write(keyOf(place), {...place, scene, kind: ending.kind, stamp: ending.stamp});
+export function noteFinal({scene, ending}, {lesson, step, moves, struck}) {
+  if (!ending?.stamp) return;
+  const final = {moves, scene, kind: ending.kind, stamp: ending.stamp};
+  progress.note('ending', `${lesson}/${step}`, {[struck ? 'struck' : 'played']: final});
 }
 
-/** @param {Omit<Place, 'moves'>} place @returns {Final[]} none or one */
-export function finalsAt(place) {
-  const final = inBrowser.readJson(keyOf(place));
-  return Array.isArray(final?.moves) && Array.isArray(final.scene?.servers) ? [{...final, ...place}] : [];
+/** With the rule, and without it. @param {string} lesson @param {string} step */
+export function finalsAt(lesson, step) {
+  const {played, struck} = progress.of('ending', `${lesson}/${step}`);
+  return [played, struck].flatMap(it => (it ? [{...it, lesson, step, struck: it === struck}] : []));
 }
 
 /** Tries until the class has answered, and rejects with its refusal. The class replays the commands on the lesson's own

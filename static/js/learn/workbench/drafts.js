@@ -1,12 +1,11 @@
 /** What somebody has written stays in this browser, also after a crash; each tab has a draft of its own. */
 
 import {keepForGood} from '../../core/lasting.js';
-import {inBrowser, inTab, orElse} from '../../core/keeping.js';
+import {inTab} from '../../core/keeping.js';
+import {newDraftId, progress} from '../progress/store.js';
 
-const KEY = 'quorumscope.draft.';
 const MINE = 'quorumscope.draft';
 const CHOSEN = 'quorumscope.chosen';
-const MOST = 20;
 
 /** @typedef {{name: string, source: string, scenario: string}} Written */
 /** @typedef {Written & {id: string, at: number}} Draft */
@@ -19,11 +18,11 @@ addEventListener('storage', () => {
 
 /** The latest first. @returns {Draft[]} */
 export function drafts() {
-  const read = () =>
-    Object.keys(localStorage)
-      .filter(key => key.startsWith(KEY))
-      .map(key => JSON.parse(localStorage.getItem(key) ?? ''));
-  return orElse(() => (known ??= read().sort((a, b) => b.at - a.at)), []);
+  known ??= progress
+    .names('draft')
+    .map(id => ({...progress.of('draft', id), id}))
+    .sort((a, b) => b.at - a.at);
+  return known;
 }
 
 /** Whether that was written here, as far as the browser knows. @param {string} source */
@@ -43,23 +42,20 @@ export function begin(id = '', chosen = null) {
   inTab.write(CHOSEN, chosen);
 }
 
-const newId = () => crypto.getRandomValues(new Uint32Array(1))[0].toString(36);
-
 /** Two tabs have one draft if both have chosen it, or one was duplicated. The second to change it then gets a new one.
  * @param {Written} written @param {Omit<Written, 'name'>} before what this tab has changed @returns {boolean} whether the browser keeps it */
 export function keepDraft(written, before) {
   let id = inTab.read(MINE);
-  const {source, scenario = ''} = inBrowser.readJson(KEY + id) ?? before;
-  if (!id || source !== before.source || scenario !== before.scenario) begin((id = newId()));
+  const {source, scenario} = progress.has('draft', id) ? progress.of('draft', id) : before;
+  if (!id || source !== before.source || scenario !== before.scenario) begin((id = newDraftId()));
   return storeDraft(written, id);
 }
 
 /** @param {Written} written @returns {boolean} whether the browser keeps it */
-export function storeDraft({name, source, scenario}, id = newId()) {
-  const draft = {name, source, scenario, id, at: Date.now()};
-  if (!inBrowser.write(KEY + id, draft)) return false;
-  known = [draft, ...drafts().filter(other => other.id !== id)];
-  for (const old of known.splice(MOST)) localStorage.removeItem(KEY + old.id);
-  keepForGood();
-  return true;
+export function storeDraft({name, source, scenario}, id = newDraftId()) {
+  const draft = {name, source, scenario, at: Date.now()};
+  const isKept = progress.note('draft', id, draft);
+  known = [{...draft, id}, ...drafts().filter(other => other.id !== id)];
+  if (isKept) keepForGood();
+  return isKept;
 }

@@ -19,7 +19,7 @@ async function welcomeBack(i18n) {
   if (
     hasCourse ||
     hasJoined ||
-    keys.some(key => /^quorumscope\.(progress\.(skill|plan|lesson)|practice|lessons)/.test(key))
+    keys.some(key => /^quorumscope\.(progress\.(skill|plan|lesson|latest)|practice|lessons)/.test(key))
   )
     (await import('./returning.js')).mountReturning(i18n, hasCourse, hasJoined);
 }

@@ -1,10 +1,11 @@
-/** Leads a returning student to their courses, to their latest class, to today's review, and to their next lesson. */
+/** Leads a returning student to their courses, to their latest class, to today's review, and to their next lesson or game. */
 
 import {fetchJson} from '../../core/api.js';
 import {BASE} from '../../core/base.js';
 import {deadlineText} from '../../core/dates.js';
 import {h} from '../../core/dom.js';
 import {tryStyles} from '../../core/styles.js';
+import {challengeToContinue} from '../../learn/progress/games.js';
 import {currentPlace} from '../../learn/progress/paths.js';
 import {progress} from '../../learn/progress/store.js';
 import {reviewCard} from '../../learn/review/card.js';
@@ -42,6 +43,12 @@ function lessonCard(paths, i18n) {
   return card(`${BASE}/lessons`, title, i18n.t('returning.lessons'));
 }
 
+/** Each game's page knows where to go on. @param {I18n} i18n */
+function gameCard(i18n) {
+  const game = challengeToContinue().startsWith('build-it/') ? 'build-it' : 'break-it';
+  return card(`${BASE}/lessons/${game}`, i18n.t('returning.continue'), i18n.t(`returning.${game}`));
+}
+
 const hasLessons = () => progress.names('lesson').some(name => progress.of('lesson', name).at);
 
 /** @param {I18n} i18n @param {boolean} hasCourse @param {boolean} hasJoined a class */
@@ -51,12 +58,14 @@ export async function mountReturning(i18n, hasCourse, hasJoined) {
   /** @type {JoinedClass[]} */ let joined = [];
   /** @type {Paths} */ let paths = {};
   const draw = () => {
-    const lessons = hasLessons() ? [lessonCard(paths, i18n)] : [];
+    const onward = [];
+    if (challengeToContinue()) onward.push(gameCard(i18n));
+    else if (hasLessons()) onward.push(lessonCard(paths, i18n));
     root.replaceChildren(
       ...courses.map(it => courseCard(it, i18n)),
       ...joined.map(it => classCard(it, i18n)),
       review,
-      ...lessons,
+      ...onward,
     );
   };
   const load = async () => {
