@@ -290,6 +290,7 @@ def test_every_form_of_export(code: str, wanted: dict[str, object], tmp_path: Pa
     ("code", "why"),
     [
         ("export let n = 1;", "a variable that may change: export let n = 1"),
+        ("export var n = 1;", "a variable that may change: export var n = 1"),
         ("import all from './a.json' with { type: 'json' };", "what is no module"),
     ],
 )

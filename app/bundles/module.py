@@ -173,7 +173,9 @@ class _Writer:
 
     def _export(self, node: Node) -> None:
         if declared := node.child_by_field_name("declaration"):
-            if declared.type == "variable_declaration" or _text(declared).startswith("let"):
+            # Libraries that are compiled for old browsers declare their constants with `var`.
+            is_own_var = declared.type == "variable_declaration" and not self._name.startswith(SHORT)
+            if is_own_var or _text(declared).startswith("let"):
                 raise CannotJoin(f"{self._name} exports a variable that may change: {_text(node)[:60]}")
             is_default = any(child.type == "default" for child in node.children)
             names = _declared_names(declared)

@@ -25,7 +25,7 @@ from app.resources import STATIC, TEMPLATES
 log = logging.getLogger("quorumscope")
 FOLDER = "bundles/"
 LENS = re.compile(r"js/lenses/[a-z0-9-]+\.js")
-PART = re.compile(r"(?P<entry>.+?)/(?P<part>js/.+\.js)")
+PART = re.compile(r"(?P<entry>.+?)/(?P<part>(?:js|vendor)/.+\.js)")
 ENTRIES = frozenset(file.relative_to(STATIC / "js").as_posix() for file in (STATIC / "js").rglob("*main.js"))
 """The modules with which pages begin: `main.js` or `NAME-main.js`. There are scripts for no others."""
 FETCHES = re.compile(r"""(?<!typeof )\bimport\(\s*['"`](\.[^'"`]+)['"`](?!\)\.[A-Z])""")

@@ -1,7 +1,5 @@
 /** What somebody chooses or drops, a folder, its files or a .zip, as one .zip. */
 
-import {zipped} from './zip.js';
-
 /** @typedef {{path: string, file: File}} Found */
 
 const WANTED = /(^|\/)(lesson|en|zh)\.toml$/i;
@@ -43,13 +41,16 @@ async function filesWithin(entry, depth) {
   }
 }
 
+/** @param {File} file */
+const bytesOf = async file => new Uint8Array(await file.arrayBuffer());
+
 /** @param {Found[]} found @returns {Promise<Uint8Array|null>} none: it is too large */
 export async function packed(found) {
   const zip = found.length === 1 && ZIP.test(found[0].path);
   const wanted = zip ? found : found.filter(({path}) => WANTED.test(path));
   if (wanted.reduce((sum, {file}) => sum + file.size, 0) > MOST) return null;
-  const files = await Promise.all(
-    wanted.map(async ({path, file}) => ({path, data: new Uint8Array(await file.arrayBuffer())})),
-  );
-  return zip ? files[0].data : zipped(files);
+  if (zip) return bytesOf(found[0].file);
+  const files = await Promise.all(wanted.map(async ({path, file}) => [path, await bytesOf(file)]));
+  const {zipSync} = await import('../../../vendor/fflate/browser.js');
+  return zipSync(Object.fromEntries(files));
 }
