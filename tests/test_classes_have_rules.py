@@ -9,7 +9,7 @@ PREFIXED = r"[a-z]{1,2}-[a-z][\w-]*"
 """The classes of one page or panel begin alike, such as `q-form`. Others often only name a state."""
 ONLY_NAMES = {
     *("a-you", "c-next", "k-after", "k-is", "k-look", "k-meter", "k-unfinished", "la-dare", "la-found"),
-    *("la-shell", "la-skip", "lv-waiting", "o-chart", "p-field", "p-left", "p-levels", "p-messages-panel"),
+    *("la-shell", "lv-waiting", "o-chart", "p-field", "p-left", "p-levels", "p-messages-panel"),
     *("p-timers", "pe-board", "pe-lanes", "s-devices", "z-notices", "z-request"),
 }
 """These need no rules."""

@@ -14,31 +14,34 @@ from tests.browser.moves import address_of, play
 from tests.browser.pages import barriers
 from tests.serving import Served
 
-LATER_ROUNDS = (
-    "leader anna bob", "> > n1", "@n1", "> > cut", "secret bob", "race", "leader till", "raise n3", "two",
-)  # fmt: skip
+PRESSES = {
+    "break-crash/stop": "@n3 order @n1",
+    "break-cut/twice": "leader anna bob",
+    "break-2pc/freeze": "> > n1",
+    "break-3pc/freeze": "@n1",
+    "break-3pc/split": "> > cut",
+    "break-paxos/twice": "secret bob",
+    "break-paxos/stall": "race",
+    "break-lock/jam": "leader till",
+    "break-quorum/stale": "raise n3",
+    "break-quorum/prevent": "two",
+}
 
 
-def test_a_released_round_leads_to_the_next_and_the_last_card_to_its_run(
-    open_page: OpenPage, served: Served
-) -> None:
-    page = open_page(address_of(served, "break-crash/stop"))
+def test_a_link_to_a_released_round_is_won_and_leads_on(open_page: OpenPage) -> None:
+    page = open_page("/lessons/break-crash?challenge=stop#stop", ready=False)
+    page.locator(".l-challenge .l-button").click()
+    page.wait_for_url("**/rooms/**")
     assert play(page, "@n1 @n2") == "won"
-    page.get_by_role("button", name="Next round").click()
-    page.wait_for_url("**lesson=break-cut**")
-    page.goto(f"{served.address}/lessons/break-it")
-    page.get_by_role("link", name="Your earlier run").click()
-    expect(page.locator(".node.crashed")).to_have_count(2)
+    page.locator(".la-next").click()
+    expect(page.locator("a#next")).to_have_attribute("href", "/lessons/break-cut")
 
 
 @pytest.mark.slow
-def test_all_released_rounds_lead_to_the_last_card(open_page: OpenPage, served: Served) -> None:
-    page = open_page(address_of(served, "break-crash/stop"))
-    for presses in ("@n3 order @n1", *LATER_ROUNDS):
-        assert play(page, presses) == "won", presses
-        with page.expect_navigation():
-            page.locator(".la-next").click()
-    expect(page.get_by_role("link", name="Your earlier run")).to_have_count(7)
+@pytest.mark.parametrize("challenge", PRESSES)
+def test_every_released_challenge_is_won(open_page: OpenPage, served: Served, challenge: str) -> None:
+    page = open_page(address_of(served, challenge), motion="reduce")
+    assert play(page, PRESSES[challenge]) == "won", page.locator(".lm").inner_text()
 
 
 @pytest.mark.slow

@@ -366,7 +366,7 @@ export class Aside {
       return html`<button type="button" class="button small" @click=${next}>${this.t(`lesson.challenge.hint${this.hints ? '.next' : ''}`)}</button>`;
     return this.isExam
       ? nothing
-      : html`<button type="button" class="button small la-solve" @click=${() => this.solve()}>${this.t(this.lesson.round ? 'lesson.round.solution' : 'lesson.challenge.solution')}</button>`;
+      : html`<button type="button" class="button small la-solve" @click=${() => this.solve()}>${this.t('lesson.challenge.solution')}</button>`;
   }
 
   /** In the exam: the claim that it is impossible, and what came of it; afterwards, why. */

@@ -1,6 +1,5 @@
 /** A challenge that offers only its own moves: the task above a quiet figure, and under it the buttons and the verdict. */
 
-import {BASE} from '../../core/base.js';
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {focusPart} from '../../core/focus.js';
 import {inLines} from '../../figure/stage/words.js';
@@ -14,7 +13,6 @@ import {besideStage, showClocks} from './beside.js';
 import {ignoreSecondPress} from './double-press.js';
 import {keepingFocus} from './focus.js';
 import {offerGestures} from './gestures.js';
-import {keepRun, nextRound} from './rounds.js';
 import {findOut} from './task.js';
 import {Turns} from './turns.js';
 
@@ -66,9 +64,9 @@ export class Played extends Aside {
     return this.isJudged && Boolean(this.verdict.back);
   }
   /** Whether a win is shown at the goal, since what follows can erase it. A shell's last answer comes later, and so does the
-   * result of a refusal and of a round. */
+   * result of a refusal. */
   get restsAtGoal() {
-    return !this.rules.shell.length && !this.verdict.refused && !this.lesson.round;
+    return !this.rules.shell.length && !this.verdict.refused;
   }
   /** The picture of the win, and the time at which a lost attempt will show why it is lost. */
   get ending() {
@@ -76,10 +74,6 @@ export class Played extends Aside {
   }
   get hasTree() {
     return ['znodes', 'shell'].includes(this.step.panel ?? '');
-  }
-  /** In a class or an assignment, a round stands alone. */
-  get round() {
-    return this.group || assigned ? undefined : this.lesson.round;
   }
 
   async start() {
@@ -184,7 +178,7 @@ export class Played extends Aside {
     const {most, stepped, paused} = this.rules;
     this.verdict = {...this.verdict, given: this.verdict.given + commands.length, coming: null};
     this.followUps = 0;
-    this.settlesAt = stepped || paused || this.lesson.round ? 0 : this.ctx.store.now + SETTLE_US;
+    this.settlesAt = stepped || paused ? 0 : this.ctx.store.now + SETTLE_US;
     if (story) story.isStepped = stepped && this.verdict.given < (most ?? Infinity);
     await this.attempt(() => this.turns?.give(commands, paused || isTyped)?.then(() => this.look()));
   }
@@ -196,7 +190,7 @@ export class Played extends Aside {
 
   /** Where timing is the task, it may be too late already at the moment of a move. */
   get retriesFrom() {
-    const beginsAnew = this.rules.stepped && (this.lesson.round || this.verdict.given <= 1);
+    const beginsAnew = this.rules.stepped && this.verdict.given <= 1;
     return (!beginsAnew && this.verdict.back) || this.step.end;
   }
 
@@ -245,7 +239,6 @@ export class Played extends Aside {
       this.isWon = this.isDone;
       if (this.isWon && this.restsAtGoal && this.ending.rest) await this.turns?.standAt(this.ending.rest);
       if (this.isLost && ++this.failures >= FAILURES_BEFORE_HINT) this.showHints(this.rules.hints.length);
-      if (this.isWon && this.lesson.round) keepRun(this.lesson.name);
       if (this.isWon) await this.count();
     });
   }
@@ -358,13 +351,12 @@ export class Played extends Aside {
   }
 
   head() {
-    const {t, round, rules} = this;
+    const {t, rules} = this;
     const hints = this.isWon ? [] : rules.hints.slice(0, this.hints);
-    const skip = html`<button type="button" class="quiet la-skip" @click=${() => this.leave()}>${t('lesson.round.skip')}</button>`;
     const anew = html`<button type="button" class="quiet la-anew" @click=${() => this.again(this.step.end)}>${t('lesson.challenge.anew')}</button>`;
     return html`<h2 class="hidden">${t('lesson.challenge')}</h2>
-      <div class="la-tools">${round ? html`<span class="la-round">${t('lesson.round', round)}</span>` : this.backLink()}
-        ${this.isWon ? nothing : [this.help(rules), round ? skip : this.verdict.given ? anew : nothing]}</div>
+      <div class="la-tools">${this.backLink()}
+        ${this.isWon ? nothing : [this.help(rules), this.verdict.given ? anew : nothing]}</div>
       <p class="la-task" data-announce>${this.words(rules.task)}</p>
       ${hints.length ? html`<p class="la-hints">${this.words(hints[hints.length - 1])}</p>` : nothing}`;
   }
@@ -402,10 +394,9 @@ export class Played extends Aside {
     return Boolean(isConditional && (this.turns?.isTelling || this.turns?.hasStory) && !isChecked);
   }
 
-  /** A round says it in its task. */
   howToClick() {
     const {click, allow} = this.rules;
-    if (this.lesson.round || !click.length) return nothing;
+    if (!click.length) return nothing;
     return this.t(!allow.length || allow.includes('restart') ? 'lesson.moves.how.restart' : 'lesson.moves.how');
   }
 
@@ -427,7 +418,7 @@ export class Played extends Aside {
     if (turns.isTelling && !this.ctx.story?.isStepped) return nothing;
     const isOnlyTyped = rules.shell.length > 0 && !rules.click.length && !paused;
     const hasNothingElse = !offered.length && !rules.click.some(id => this.clickOn(id)) && !rules.shell.length;
-    const hasBegun = verdict.given > 0 && !isOnlyTyped && (paused || !this.lesson.round);
+    const hasBegun = verdict.given > 0 && !isOnlyTyped;
     const waits = stepped || rules.stride > 0 || hasNothingElse || (hasBegun && !turns.isIdle);
     return html`${waits ? large(stepped ? 'primary lm-on' : 'lm-on', t(stepped ? 'lesson.moves.step' : 'lesson.moves.wait'), () => this.goOn()) : nothing}
       ${offered.map(it => html`<button type="button" class="button large" data-move=${it.id} aria-disabled=${this.isStale(it)} @click=${() => this.isStale(it) || this.move(it.do)}><span class="whole-words">${this.words(it.words)}</span></button>`)}
@@ -435,21 +426,8 @@ export class Played extends Aside {
   }
 
   waysOn() {
-    const {t, round, lesson} = this;
-    if (!round) {
-      const dare = html`<button type="button" class="button la-dare" @click=${() => this.dare()}>${t('lesson.dare')}</button>`;
-      return [this.group || assigned ? this.backLink() : this.nextLink(), this.isExam ? this.whyLink() : dare];
-    }
-    const isLast = lesson.steps.at(-1) === this.step;
-    const label = !isLast ? 'lesson.round.on' : round.number < round.count ? 'lesson.round.next' : 'lesson.round.end';
-    return html`${large('primary la-next', t(label), () => this.leave())}
-      ${round.level ? html`<a class="lm-level" target="_blank" href="${BASE}/practice/rules/${round.level}">${t('lesson.moves.level')}</a>` : nothing}`;
-  }
-
-  leave() {
-    return this.guarded(async () => {
-      location.href = await nextRound(this.lesson, this.step.id);
-    }).then(() => this.draw());
+    const dare = html`<button type="button" class="button la-dare" @click=${() => this.dare()}>${this.t('lesson.dare')}</button>`;
+    return [this.group || assigned ? this.backLink() : this.nextLink(), this.isExam ? this.whyLink() : dare];
   }
 }
 

@@ -15,7 +15,7 @@ import {shopAddress} from './address.js';
 
 /** @import {Step} from '../../types.js' */
 /** @typedef {{name: string, version: string, own: boolean, title: {en: string, zh: string}, services: string[], speed: number, plain: boolean, breaks: string[], terms: import('./assumed-terms.js').Assumed[], after: string, steps: Step[],
- *   round?: {number: number, count: number, level: string}, shop?: boolean}} Lesson */
+ *   shop?: boolean}} Lesson */
 
 /** @param {string} name */
 export const addressOf = name => `/api/lessons/${encodeURIComponent(name)}`;
