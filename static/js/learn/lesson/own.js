@@ -18,9 +18,11 @@ export function knownLessons() {
     : [];
 }
 
-/** A browser that keeps nothing has the link. @param {Known[]} all */
+/** Only other people's lessons make room: a key is nowhere else. A browser that keeps nothing has the link.
+ * @param {Known[]} all */
 function keep(all) {
-  if (inBrowser.write(KNOWN, all.slice(0, MOST)) && all.some(it => it.key)) keepForGood();
+  const kept = all.filter((it, i) => it.key || i < MOST);
+  if (inBrowser.write(KNOWN, kept) && all.some(it => it.key)) keepForGood();
 }
 
 /** @param {string} name */
