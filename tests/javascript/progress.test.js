@@ -178,6 +178,12 @@ test('a file that is not loaded says why, wherever it is cut', () => {
     assert.deepEqual(within(tasksIn(progress)[id], record), record);
 });
 
+test('a file with Chinese code is ASCII', () => {
+  progress.note('draft', 'a', {source: '# 环 👍'});
+  assert.match(progressAsFile(), /^[ -~]+$/);
+  assert.equal(JSON.parse(progressAsFile()).tasks['draft:a'].source, '# 环 👍');
+});
+
 test('a file of 6,000 records is loaded whole, and a full storage counts what it has refused', () => {
   const file = fileOf(Object.fromEntries(Array.from({length: 6000}, (_, i) => [`challenge:a/${i}`, {solved: true}])));
   loadProgress(file);

@@ -11,7 +11,12 @@ const VERSION = 2;
 /** How a progress file begins, in any layout, and also below other text. */
 const BEGINNING = /\{\s*"(version|tasks)"/;
 
-export const progressAsFile = () => JSON.stringify({version: VERSION, tasks: Object.fromEntries(progress.entries())});
+/** It is ASCII, so that no editor's encoding changes it, and no cut splits a character. */
+export const progressAsFile = () =>
+  JSON.stringify({version: VERSION, tasks: Object.fromEntries(progress.entries())}).replace(
+    /[^ -~]/g,
+    it => `\\u${it.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
 
 /** @param {string} text @returns {import('./released.js').Entries|Problem} */
 function entriesIn(text) {
