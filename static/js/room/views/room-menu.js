@@ -43,7 +43,8 @@ export class RoomMenu {
     const {actions, i18n, layers} = ctx;
     for (const [id, el] of Object.entries(entries)) {
       hide(el, !this.isOffered(id));
-      text(el.firstChild, i18n.t(actions.get(id)?.label ?? ''));
+      const action = actions.get(id); // a challenge with moves has removed most
+      text(el.firstChild, action ? i18n.t(action.label) : '');
     }
     set(entries['page.details'], {'aria-checked': layers.hasDetails});
     set(entries['story.ask'], {'aria-pressed': Boolean(ctx.story?.asksFirst)});
