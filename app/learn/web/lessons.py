@@ -15,7 +15,7 @@ from app.learn.lessons.rounds import ALL_ROUNDS
 from app.learn.lessons.runner import Run, Span
 from app.learn.lessons.shelf import Shelf
 from app.learn.web.first_picture import find_lesson
-from app.learn.web.shelf import AShelf, LessonName, Name, address_after, rounds_on
+from app.learn.web.shelf import AShelf, LessonName, Name, address_after
 from app.learn.web.stills import draw_small_stills
 from app.pages.caching import cached_response
 from app.sim.describe import describe_services
@@ -63,15 +63,8 @@ def lessons(shelf: AShelf) -> list[dict[str, Any]]:
 def lesson(request: Request, shelf: AShelf, name: LessonName) -> Response:
     """Return a lesson: its steps with their spans, words, questions and what came true, see
     docs/reference/lessons.md#what-programs-are-told."""
-    told = lesson_as_json(shelf.run(name)) | {"after": address_after(shelf, name)} | _as_round(shelf, name)
+    told = lesson_as_json(shelf.run(name)) | {"after": address_after(shelf, name)}
     return cached_response(request, msgspec.json.encode(told), "application/json")
-
-
-def _as_round(shelf: Shelf, name: str) -> dict[str, Any]:
-    names = rounds_on(shelf, name)
-    if name not in names:
-        return {}
-    return {"round": {"number": names.index(name) + 1, "count": len(names), "level": ALL_ROUNDS[name].level}}
 
 
 @router.get("/{name}/stills", include_in_schema=False)

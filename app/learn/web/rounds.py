@@ -42,7 +42,7 @@ def last_card(request: Request, shelf: AShelf) -> Response:
     if not rounds:
         raise Refused("unknown-lesson", name=LAST_CARD)
     there, first = shelf.folders(), _first_round(request, shelf)
-    explaining = {name: it.lesson for name, it in ROUNDS.items() if it.lesson in there}
+    explaining = {name: lesson for name, lesson in ROUNDS.items() if lesson in there}
     raft = offered_paths(shelf).get("raft")
     return render(
         request, "rounds.html", later=("pages", "rounds", "shop-picture"),

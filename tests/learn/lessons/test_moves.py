@@ -15,7 +15,6 @@ from app.learn.lessons.moves import offered_moves, remark_on
 from app.learn.lessons.runner import Watch
 from app.learn.lessons.shelf import Shelf
 from app.learn.lessons.words import spoken_text
-from app.learn.levels.shelf import levels
 from app.sim.grammar import parse
 from tests.limits import report_over
 from tests.serving import serving
@@ -34,9 +33,8 @@ def test_a_round_has_no_mistakes(name: str) -> None:
             report_over(OPENING_WORDS, "words", spoken_text(task).split())
 
 
-def test_rounds_lead_to_lessons_and_levels_that_exist() -> None:
-    assert {it.lesson for it in rounds.ALL_ROUNDS.values()} <= Shelf().folders().keys()
-    assert {it.level for it in rounds.ALL_ROUNDS.values()} <= {"", *(level.name for level in levels(None))}
+def test_rounds_lead_to_lessons_that_exist() -> None:
+    assert set(rounds.ROUNDS.values()) <= Shelf().folders().keys()
 
 
 @pytest.mark.parametrize(
