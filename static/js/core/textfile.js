@@ -25,6 +25,17 @@ export async function readTextFile(file) {
   }
 }
 
+/** A file that we have written, and that must stay in the browser. It is UTF-8, or has the byte order mark of an editor.
+ * @param {File} file @returns {Promise<string>} or throws Unreadable */
+export function readOwnFile(file) {
+  const reader = new FileReader();
+  reader.readAsText(file);
+  return new Promise((resolve, reject) => {
+    reader.onload = () => resolve(String(reader.result));
+    reader.onerror = () => reject(new Unreadable('file-unopened', {path: file.name}));
+  });
+}
+
 /** The file that was picked. The input forgets it: a browser says nothing when the same file, corrected, is picked again.
  * @param {Event} e of the input @returns {File|undefined} */
 export function pickedFile(e) {

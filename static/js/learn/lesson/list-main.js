@@ -3,7 +3,7 @@
 import {saveFile} from '../../core/savefile.js';
 import {BASE} from '../../core/base.js';
 import {drawStills} from '../../figure/stills/small.js';
-import {pickedFile, readTextFile} from '../../core/textfile.js';
+import {pickedFile, readOwnFile} from '../../core/textfile.js';
 import {Bring} from './bring.js';
 import {drawPath, pathOf} from './path-card.js';
 import {leavePath} from './path.js';
@@ -172,7 +172,7 @@ function loadedText({kinds, skipped}) {
 /** @param {File} file @returns {Promise<string>} what came of it */
 async function loadFile(file) {
   if (file.size > MAX_FILE_MB * 1_000_000) return i18n.t('lessons.progress.large', {limit: MAX_FILE_MB});
-  const loaded = loadProgress(await readTextFile(file));
+  const loaded = loadProgress(await readOwnFile(file));
   if (typeof loaded === 'string') return i18n.t(`lessons.progress.${loaded}`);
   if (loaded.kinds.length) forgotten = null;
   return loadedText(loaded);
