@@ -193,6 +193,7 @@ def test_a_class_sees_the_row_and_only_its_teacher_plays(open_page: OpenPage, se
     for page in others:
         expect(page.locator(".row-server .row-value")).to_have_text(["0"] * 4 + ["∅"])
     held.lead.locator(REPAIR).click()
+    skip_to_result(held.lead)  # in a class, a story waits for its teacher
     for page in others:
         expect(page.locator(".row-server .row-value")).to_have_text(["0"] * 5)
     taught = on_lesson(open_page, served, "pigeons", "pigeons")
