@@ -30,6 +30,7 @@ JSON = re.compile(r'\s*[\[{][\s\[{]*["\d]')
 """How it begins, and neither EDN nor a log does."""
 EDN = re.compile(r"\s*(\[\s*)?([#;(]|\{\s*:)")
 """How that begins, and no JSON does."""
+UNUSED = re.compile(r"(?<=[{ ,]):(?:time|index) -?\d+(?=,? :|})")
 
 
 class HistoryFile(NamedTuple):
@@ -140,6 +141,8 @@ def entries_in(text: str) -> tuple[str, list[tuple[int, Any]]]:
 def edn_entries(text: str) -> tuple[str, list[tuple[int, Any]]]:
     """Return the values of the text with their places, which are lines where each value has one of its
     own."""
+    if operations := _operations_by_line(text):
+        return "lines", operations
     try:
         values = read_edn(text)
     except NoEdn as error:
@@ -150,6 +153,20 @@ def edn_entries(text: str) -> tuple[str, list[tuple[int, Any]]]:
     if len(starts) != len(values):
         return "entries", list(enumerate(values, start=1))
     return "lines", list(zip(starts, values, strict=True))
+
+
+def _operations_by_line(text: str) -> list[tuple[int, Any]] | None:
+    """Return the operations if each line is one of Jepsen's, else None. edn-format is slow, so equal lines
+    are read once. Most are equal without their times and indexes, which the check does not use."""
+    lines = {number: line if '"' in line else UNUSED.sub("", line) for number, line in _lines(text)}
+    different = dict.fromkeys(lines.values())
+    if not all(line.startswith(("{", "#")) and line.endswith("}") and ":f " in line for line in different):
+        return None
+    try:
+        values = dict(zip(different, read_edn("\n".join(different)), strict=True))
+    except ValueError:  # reading the whole text will name the line
+        return None
+    return [(number, values[line]) for number, line in lines.items()]
 
 
 def _object(number: int, line: str) -> Any:

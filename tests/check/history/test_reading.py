@@ -186,6 +186,7 @@ NEMESIS = "{:process :nemesis, :type :info, :f :start, :value nil}"
         (LOG, "lines"),
         ("\n".join("INFO  jepsen.util - " + line.replace(" ", "\t", 3) for line in LOG.split("\n")), "lines"),
         ("\n".join([*EDN, NEMESIS]), "lines"),
+        ("\n".join(f"{{:index {n}, {line[1:-1]}, :time {n}00}}" for n, line in enumerate(EDN)), "lines"),
         (" ".join(EDN), "entries"),
         ("[" + "\n ".join(EDN) + "]", "entries"),
         ("\n".join(f"#jepsen.history.Op{line}" for line in EDN), "lines"),
