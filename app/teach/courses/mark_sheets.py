@@ -10,7 +10,7 @@ from itertools import pairwise
 
 import msgspec
 
-from app.teach.courses.roster import refusal_for, rows_of
+from app.teach.courses.roster import refusal_for, tables_of
 from app.teach.courses.spreadsheets import Row, read_sheets
 from app.teach.courses.student_numbers import number_key
 from app.teach.courses.students import Student, name_key
@@ -85,10 +85,25 @@ def _split_off_mark(row: Row) -> Row:
     return [*first, name, mark] if name and _mark(mark) is not None else row
 
 
+def _joined_sections(tables: Sequence[list[Row]], students: Sequence[Student]) -> list[Row]:
+    """Return the rows of all sheets that are sections of the course. A sheet that mostly names the same
+    students again is another exam, and is left out."""
+    if len(tables) == 1:
+        return tables[0]
+    rows: list[Row] = []
+    seen: set[str] = set()
+    for table in tables:
+        named = set(map(_Finder(students, table).student_of, table)) - {""}
+        if len(named & seen) * 2 <= len(named):
+            rows += table
+            seen |= named
+    return rows
+
+
 def read_mark_sheet(source: str | bytes, students: Sequence[Student]) -> MarkSheet:
     """Read the marks from a text or a file. Raises Refused if it has none for these students."""
     sheets = read_sheets(source)
-    rows = rows_of(sheets)
+    rows = _joined_sections(tables_of(sheets), students)
     if all(len(row) <= 2 for row in rows):
         rows = list(map(_split_off_mark, rows))
     finder = _Finder(students, rows)

@@ -172,11 +172,14 @@ def _check_computed(sheets: Sequence[Sheet], blocks: Sequence[_Block]) -> None:
             raise Refused("sheet-uncomputed", cell=cell_name(block.sheet, *found[0]))
 
 
-def rows_of(sheets: Sequence[Sheet]) -> list[Row]:
-    """Return the rows of the first sheet with a header, or else of the first that is not empty."""
+def tables_of(sheets: Sequence[Sheet]) -> list[list[Row]]:
+    """Return the rows of the first sheet with a header, and of each later one with the same header. Without
+    any header, return those of the first sheet that is not empty."""
     tables = [rows for sheet in sheets if (rows := [row for _, row in _filled_rows(sheet)])]
-    headed = (rows for rows in tables if any(map(_is_header, rows[:MAX_TITLE_ROWS])))
-    return next(headed, tables[0] if tables else [])
+    headers = [next(filter(_is_header, rows[:MAX_TITLE_ROWS]), None) for rows in tables]
+    if first := next(filter(None, headers), None):
+        return [rows for rows, header in zip(tables, headers, strict=True) if header == first]
+    return tables[:1]
 
 
 # -- lists ---------------------------------------------------------------------------------------------------

@@ -38,6 +38,17 @@ def test_a_mark_goes_to_the_one_student_whom_its_row_names(text, marks, unmatche
     assert (sheet.columns[-1].marks, sheet.unmatched_count) == (marks, unmatched)
 
 
+def test_each_section_may_have_a_sheet_and_another_exam_is_not_mixed_in():
+    head = ["ID", "Name", "Mark"]
+    sheets = {
+        "A": [head, [2601, "Ada Lovelace", 85]],
+        "A again": [head, [2601, "Ada Lovelace", 1]],
+        "B": [head, [2602, "Alan Turing", 60]],
+    }
+    sheet = read_mark_sheet(workbook(sheets), STUDENTS)
+    assert [it.marks for it in sheet.columns] == [{"ada": 85, "alan": 60}]
+
+
 @pytest.mark.parametrize("text", ["", "85\n60", "Ada Lovelace\nAlan Turing", "Nobody,5"])
 def test_a_sheet_without_marks_of_these_students_is_refused(text):
     with pytest.raises(Refused, match="No marks were found"):
