@@ -3,6 +3,7 @@
 import pytest
 from playwright.sync_api import Page, expect
 
+from app.teach.classes.events import LEAD, Ask
 from tests.browser.held import CRASHED, Held, crash, on_lesson, on_plan, tell_to_the_end
 from tests.browser.spoken import LISTENING, spoken, wait_to_hear
 from tests.browser.test_access_class import LAPTOP_MAGNIFIED, QUESTION, SLIDE, press, times_heard
@@ -242,9 +243,11 @@ def test_the_laws_stand_above_the_figure_in_a_short_window(open_page, served):
 
 
 def test_trying_during_a_question_shows_the_cluster(open_page, served):
-    held = on_lesson(open_page, served, "raft-election", "votes")
+    held = on_lesson(open_page, served, "raft-election", "heartbeats")
     lead, ada = held.lead, magnified(held)
     lead.keyboard.press("x")
+    expect_sentence(ada)
+    served.inside(lambda: held.session.say(LEAD, Ask("choices", "Too fast?", ("Yes", "No"))))
     expect(ada.locator(".k-asked h2")).to_be_in_viewport(ratio=0.95)
     ada.keyboard.press("Enter")
     press(ada, "Try it yourself")
