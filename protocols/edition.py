@@ -115,5 +115,8 @@ BUSY_TIMERS_RUN_OUT = 12
 """Sending does not restart a timer that runs: a busy Kafka client asks who leads, and a lost step of a saga
 or call of TCC is repeated while other transactions go on."""
 
-LATEST = 12
-"""New runs are made with this one. It is released, so a correction that changes a run begins a new one."""
+FORMER_REPLICAS_HAND_OFF = 13
+"""The quorum store's laws let a replica hand off its copy once a smaller N has made it a stand-in."""
+
+LATEST = 13
+"""New runs are made with this one. It is not released yet, so further corrections can join it."""

@@ -85,3 +85,4 @@ FROZEN: dict[str, dict[str, Any]] = {
 FROZEN["live-2"] = FROZEN["live-1"] | {
     "options": FROZEN["live-1"]["options"] | {"client": {"patient": ["c*"]}}
 }
+FROZEN["live-3"] = FROZEN["live-2"] | {"edition": 13}

@@ -84,13 +84,15 @@ def test_the_overlap_is_still_judged_under_a_policy() -> None:
 
 
 @pytest.mark.parametrize("loss", [[], ["drop every Stored n4 -> n1"]], ids=["heard", "unheard"])
-def test_a_former_replica_that_stands_in_may_hand_its_copy_home(loss: list[str]) -> None:
+@pytest.mark.parametrize("edition", [12, 13])
+def test_a_former_replica_that_stands_in_may_hand_its_copy_home(loss: list[str], edition: int) -> None:
+    """A run of an earlier edition keeps its false alarm."""
     line = run(
         "tell c1 policy x 5 strict off", "tell c1 write x 1 5",
         "tell c1 policy x 3 sloppy off", "crash n3", *loss, "request c1 put x 2 at n1", "restart n3",
-        "tell c1 policy x 5 strict off", "tell c1 route n4", "tell c1 read x 1",
+        "tell c1 policy x 5 strict off", "tell c1 route n4", "tell c1 read x 1", edition=edition,
     )  # fmt: skip
-    assert (state(line, "c1").answers[-1].result, broken(line)) == (None, set())
+    assert (state(line, "c1").answers[-1].result, bool(broken(line))) == (None, edition == 12)
 
 
 @pytest.mark.parametrize(
