@@ -43,7 +43,9 @@ def test_a_lecture_is_previewed_changes_its_room_and_goes_on_next_week(open_page
     click(lead, "class.yes")
     wall.wait_for_function("() => locks === 0")
     click(lead, "class.rest.open")
-    expect(lead.locator("#k-plan")).to_have_text(TEXTS["class.plan.part"].format(at=1, of=1))
+    expect(lead.locator(".k-unfinished")).to_have_count(0)
+    click(lead, "class.storyboard")
+    expect(lead.locator(".fs-card")).to_have_count(1)
 
 
 @pytest.mark.slow
