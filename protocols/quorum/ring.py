@@ -4,7 +4,7 @@ from __future__ import annotations
 
 
 def hash32(key: str) -> int:
-    """FNV-1a: the same in every process, and in the browser (static/js/lenses/quorum.js)."""
+    """FNV-1a: the same in every process, and in the browser (static/js/lenses/quorum/versions.js)."""
     found = 2166136261
     for byte in key.encode():
         found = (found ^ byte) * 16777619 & 0xFFFFFFFF

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 
-import {quorum as conclusions} from '../../static/js/lenses/quorum/conclusions.js';
-import {preference} from '../../static/js/lenses/quorum.js';
+import {conclusions} from '../../static/js/lenses/quorum/conclusions.js';
+import {preference} from '../../static/js/lenses/quorum/versions.js';
 import {FITS, quantileIn, readDistribution} from '../../static/js/room/quorum/distributions.js';
 import {
   available,

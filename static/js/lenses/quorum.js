@@ -1,9 +1,9 @@
 /** How the quorum store is drawn. What each replica holds is on its board. */
 
-import {commandWords} from './shared/boards/logs.js';
-import {board, isSlow, operations, shownKey} from './quorum/board.js';
 import {crashOne, cut, duringFaults, invitation, invitations, requestInvitation} from './invitations.js';
+import {board, isSlow, operations} from './quorum/board.js';
 import {focused, latestPolicy} from './quorum/policies.js';
+import {shownKey} from './quorum/requests.js';
 import {limits, situation} from './quorum/situations.js';
 import {
   clockOf,
@@ -15,9 +15,8 @@ import {
   unusedValue,
   valuesOf,
 } from './quorum/versions.js';
+import {commandWords} from './shared/boards/logs.js';
 import {mapValues} from './values.js';
-
-export {levelsOf, preference};
 
 /** @import {View} from '../types.js' */
 /** @import {Version} from './quorum/versions.js' */

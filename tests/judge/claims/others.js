@@ -1,7 +1,7 @@
 /** What is said of quorum stores, PBFT, generals, HDFS, miners, mutual exclusion and snapshots. */
 
 import {commandText} from '../../../static/js/lenses/values.js';
-import {preference} from '../../../static/js/lenses/quorum.js';
+import {preference} from '../../../static/js/lenses/quorum/versions.js';
 import {majority, names, same} from '../picture.js';
 import {inShort} from './raft.js';
 

@@ -2,7 +2,7 @@
  * usual stage, which keeps drawing the discs, the messages and the network. */
 
 import {set, svg} from '../../core/dom.js';
-import {requestsOf} from '../../lenses/quorum/board.js';
+import {requestsOf} from '../../lenses/quorum/requests.js';
 import {Scene} from '../../lenses/shared/scene.js';
 import {drawShapes} from '../board/shapes.js';
 import {overlapping} from './bars.js';

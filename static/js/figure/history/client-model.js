@@ -1,12 +1,12 @@
 /** What a lesson's lanes show of a quorum store, in words and tones, without any geometry. */
 
-import {requestsOf, shownKey} from '../../lenses/quorum/board.js';
+import {requestsOf, shownKey} from '../../lenses/quorum/requests.js';
 import {valuesOf} from '../../lenses/quorum/versions.js';
 import {layOut} from './bars.js';
 import {isWrite, verdictOf} from './verdict.js';
 
 /** @import {I18n} from '../../types.js' */
-/** @import {Request} from '../../lenses/quorum/board.js' */
+/** @import {Request} from '../../lenses/quorum/requests.js' */
 /** @import {Scene} from '../../lenses/shared/scene.js' */
 /** @import {Model, Step} from './verdict.js' */
 /** What a step of a lesson declares. `since` is a virtual time. @typedef {{since: number, model: Model|null}} Lanes */

@@ -1,11 +1,11 @@
 /** What the row is about: one key, with its last recorded write and read. */
 
-import {requestsOf, shownKey} from '../../lenses/quorum/board.js';
+import {requestsOf, shownKey} from '../../lenses/quorum/requests.js';
 import {FIRST_VALUE, isPreparation, latestPolicy, policyOf} from '../../lenses/quorum/policies.js';
 import {includes, levelsOf, missedBy, replaces, replicasInRow, valuesOf} from '../../lenses/quorum/versions.js';
 import {WRITER, roleOf} from '../../core/roles.js';
 
-/** @import {Request} from '../../lenses/quorum/board.js' */
+/** @import {Request} from '../../lenses/quorum/requests.js' */
 /** @import {Settings} from '../../lenses/quorum/policies.js' */
 /** @import {Scene} from '../../lenses/shared/scene.js' */
 /** @import {Version} from '../../lenses/quorum/versions.js' */

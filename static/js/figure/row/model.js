@@ -6,7 +6,7 @@ import {replaces, valuesOf} from '../../lenses/quorum/versions.js';
 import {READER, WRITER, roleOf} from '../../core/roles.js';
 
 /** @import {I18n} from '../../types.js' */
-/** @import {Request} from '../../lenses/quorum/board.js' */
+/** @import {Request} from '../../lenses/quorum/requests.js' */
 /** @import {Version} from '../../lenses/quorum/versions.js' */
 /** @import {Facts} from './facts.js' */
 /** Writers stand above the servers, and readers below. @typedef {'w'|'r'} Side */

@@ -1,15 +1,15 @@
 /** What comes of an experiment in a quorum store. */
 
+import {say, whatWorksAndLags} from '../conclusions/saying.js';
 import {focused, policyOf} from './policies.js';
 import {failedWriteIn, replicasOf} from './situations.js';
 import {replaces, replicasInRow} from './versions.js';
-import {say, whatWorksAndLags} from '../conclusions/saying.js';
 
 /** @typedef {import('../../figure/story/experiment.js').Experiment} Experiment */
 /** How a request has ended, as its client remembers it. @typedef {Record<string, any>} Outcome */
 
 /** @type {Partial<import('../../types.js').Conclusions>} */
-export const quorum = {
+export const conclusions = {
   question: ({request}) =>
     request && say(request.op.op === 'put' ? 'ask.write' : 'ask.read', {...request, key: request.op.key}),
   recovered(scene, node) {

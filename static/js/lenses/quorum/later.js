@@ -1,7 +1,7 @@
 /** What a page loads of the quorum store with its first story. */
 
-import {quorum as conclusions} from './conclusions.js';
-import {quorum as prediction} from './predictions.js';
-import {quorum as story} from './story.js';
+import {conclusions} from './conclusions.js';
+import {prediction} from './predictions.js';
+import {story} from './story.js';
 
 export const quorum = {story, conclusions, prediction};

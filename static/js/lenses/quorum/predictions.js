@@ -1,10 +1,11 @@
 /** Predictions for the quorum store: will a write be confirmed, and must a read be new? */
 
-import {shownKey, slowRule} from './board.js';
+import {inFlight, isPlain, trapped} from '../shared/conclusions/plain.js';
+import {given, yesOrNo} from '../shared/predictions/cluster.js';
 import {focused} from './policies.js';
 import {isHeld, prospectOf} from './replicas.js';
-import {includes, levelsOf, preference, replaces} from './versions.js';
-import {given, inFlight, isPlain, trapped, yesOrNo} from '../shared/predictions/cluster.js';
+import {shownKey} from './requests.js';
+import {includes, levelsOf, preference, replaces, slowRule} from './versions.js';
 
 /** @import {Scene} from '../shared/scene.js' */
 /** @import {Version} from './versions.js' */
@@ -58,7 +59,7 @@ function ofRead(scene, server, key, need) {
 }
 
 /** @param {import('../../figure/story/experiment.js').Experiment} experiment */
-export function quorum({scene: whole, asks}) {
+export function prediction({scene: whole, asks}) {
   const scene = focused(whole);
   const {options} = scene.lens.described;
   const isStrict = !options.sloppy && !options.writeBack && !options.antiEntropy && options.ask === 'all';

@@ -1,9 +1,9 @@
 /** The stories of a quorum store: a write, a read, and the repair of what a read has found out of date. */
 
+import {answerTo, asking, cue, flying, helpersIn, isSameRequest, requestIn, slotsOf} from '../stories/cues.js';
 import {isStartingWrite, policyOf} from './policies.js';
 import {failedWriteIn} from './situations.js';
 import {replicasInRow} from './versions.js';
-import {answerTo, asking, cue, flying, helpersIn, isSameRequest, requestIn, slotsOf} from '../stories/cues.js';
 
 /** @import {Fields} from '../../types.js' */
 /** @import {Cue, Slots} from '../../figure/story/types.js' */
@@ -13,7 +13,7 @@ import {answerTo, asking, cue, flying, helpersIn, isSameRequest, requestIn, slot
 const MOST_NAMED = 3;
 
 /** @param {Run} run @returns {Cue[]} */
-export function quorum(run) {
+export function story(run) {
   const op = requestIn(run);
   const cues = op ? [...(op.op === 'put' ? write(run, op) : read(run, op)), ...result(run, op)] : [];
   const repair = repairing(run, cues[0]?.from ?? 0);

@@ -1,8 +1,8 @@
 /** The playground on the quorum store's board: W and R, a slow replica, and a read at a replica. */
 
-import {heldFor, isSlow, slowRule} from '../../lenses/quorum/board.js';
+import {heldFor, isSlow} from '../../lenses/quorum/board.js';
+import {includes, levelsOf, preference, slowRule, unusedValue} from '../../lenses/quorum/versions.js';
 import {Scene} from '../../lenses/shared/scene.js';
-import {includes, levelsOf, preference, unusedValue} from '../../lenses/quorum/versions.js';
 import {command, experiment, mayAct, onService} from './common.js';
 
 /** @import {Ctx, Fields, View} from '../../types.js' */

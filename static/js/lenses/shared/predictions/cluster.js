@@ -2,8 +2,6 @@
 
 import {majorityIn} from '../leaders/situations.js';
 
-export {inFlight, isPlain, trapped} from '../conclusions/plain.js';
-
 /** @import {Scene} from '../scene.js' */
 
 /**
