@@ -22,7 +22,7 @@ from app.web.session_owners import owners_of
 from app.web.znode_readers import AReader, Reader
 from protocols.zookeeper.acl import is_protected
 from protocols.zookeeper.paths import ROOT, join, name_of
-from protocols.zookeeper.sealed import data_length
+from protocols.zookeeper.sealed import MARK, data_length
 from protocols.zookeeper.shell import complete
 from protocols.zookeeper.state import Database
 from protocols.zookeeper.tree import Tree
@@ -256,7 +256,7 @@ def _expires(ensemble: Ensemble, session: int) -> int | None:
 async def outline(ensemble: AnEnsemble, branch: ABranch) -> Response:
     """Return what a view has only digests of: each tree that a server holds, by its digest, and all servers'
     watches. A tree has at most 20,000 znodes, the upper ones first, with the first 96 bytes of their data.
-    A protected znode has none."""
+    That of a protected znode is `~sealed~`."""
     past = branch.timeline.passage(1, ensemble.seq)
     return json_bytes(await asyncio.to_thread(lambda: encode(outline_of(ensemble, past))))
 
@@ -307,7 +307,7 @@ def _outline_znode(path: str, node: Znode) -> dict[str, Any]:
     }
     return {
         "path": path,
-        "data": b"" if is_protected(node.acl) else (node.data or b"")[:OUTLINED_BYTES],
+        "data": MARK if node.data and is_protected(node.acl) else (node.data or b"")[:OUTLINED_BYTES],
         **_protection(node),
         "children": len(node.children),
     } | numbers

@@ -67,14 +67,25 @@ class Run:
         told = first | {"side": client_of("zookeeper", ["zookeeper"]), "stretches": later}
         script = Path(__file__).with_name("tree_model.js")
         reports: list[Any] = json.loads(subprocess.check_output([NODE, script], input=encode(told)))
+        outlined = [it for tree in first["outline"]["trees"].values() for it in tree]
+        withheld = {(it["path"], it["mzxid"]) for it in outlined if it.get("protected")}
         for report, moment in zip(reports, later, strict=True):
             assert report["flaws"] == []
             assert in_order(report["watches"]) == in_order(moment["outline"]["watches"]), moment["command"]
             for name, copy in report["copies"].items():
                 state = moment["view"]["nodes"][name]["services"]["zookeeper"]["state"]
                 if state["phase"] == "broadcast":
-                    assert in_order(copy) == in_order(moment["outline"]["trees"][state["tree"]["digest"]])
+                    held = moment["outline"]["trees"][state["tree"]["digest"]]
+                    assert in_order(as_outlined(copy, withheld)) == in_order(as_outlined(held, withheld))
         return reports
+
+
+def as_outlined(znodes: list[dict[str, Any]], withheld: set[tuple[str, int]]) -> list[dict[str, Any]]:
+    """Leave out the data that an outline withholds: now, or when the page came."""
+    return [
+        it | {"data": ""} if it.get("protected") or (it["path"], it["mzxid"]) in withheld else it
+        for it in znodes
+    ]
 
 
 def in_order(rows: list[dict[str, Any]]) -> list[Any]:
