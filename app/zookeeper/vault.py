@@ -1,7 +1,7 @@
 """Encryption of the secrets that real clients bring into a room.
 
-The construction is SIV (Rogaway and Shrimpton, 2006): a keyed hash of a value both authenticates it and seeds
-its key stream. Equal values with equal salts are sealed equally, so servers can compare sealed identities.
+The cipher is AES-SIV (RFC 5297). It seals equal values with equal salts equally, so servers can compare sealed
+identities.
 """
 
 from __future__ import annotations
@@ -9,10 +9,15 @@ from __future__ import annotations
 import hmac
 import secrets
 from base64 import urlsafe_b64decode, urlsafe_b64encode
-from hashlib import shake_256
+from functools import cached_property
+from typing import TYPE_CHECKING
 
+from app.sim.encoding import IN_BROWSER
 from app.storage.database import Database, keep_unless_disk_refuses
-from protocols.zookeeper.sealed import MARK, SALT_BYTES, TAG_BYTES, is_sealed
+from protocols.zookeeper.sealed import MARK, SALT_BYTES, is_sealed
+
+if TYPE_CHECKING:
+    from cryptography.hazmat.primitives.ciphers.aead import AESSIV
 
 NO_SALT = bytes(SALT_BYTES)
 
@@ -30,31 +35,27 @@ class Vault:
     def for_room(self, room: str) -> Vault:
         """Return a room's own vault, so that no other room opens what is copied from its trace. A room that
         was set aside as `ROOM.LIFE` keeps its key."""
-        return Vault(self._hash(b"room", room.partition(".")[0].encode()))
+        return Vault(hmac.digest(self._key, room.partition(".")[0].encode(), "sha256"))
 
     def seal(self, value: bytes, salt: bytes = NO_SALT) -> bytes:
-        tag = self._hash(b"tag", salt + value)[:TAG_BYTES]
-        return MARK + urlsafe_b64encode(tag + self._crypt(tag, salt + value)).rstrip(b"=")
+        return MARK + urlsafe_b64encode(self._cipher.encrypt(salt + value, None)).rstrip(b"=")
 
     def unseal(self, value: bytes) -> bytes:
         """Return the original of a value that this vault has sealed, and any other value as it is."""
-        if not is_sealed(value):
+        if not is_sealed(value) or IN_BROWSER:  # a browser's vault has sealed nothing
             return value
+        from cryptography.exceptions import InvalidTag
+
         try:
-            packed = urlsafe_b64decode(value[len(MARK) :] + b"==")
-        except ValueError:
+            return self._cipher.decrypt(urlsafe_b64decode(value[len(MARK) :] + b"=="), None)[SALT_BYTES:]
+        except (InvalidTag, ValueError):
             return value
-        tag = packed[:TAG_BYTES]
-        salted = self._crypt(tag, packed[TAG_BYTES:])
-        is_ours = hmac.compare_digest(tag, self._hash(b"tag", salted)[:TAG_BYTES])
-        return salted[SALT_BYTES:] if is_ours else value
 
-    def _crypt(self, tag: bytes, value: bytes) -> bytes:
-        stream = shake_256(self._hash(b"stream", tag)).digest(len(value))
-        return (int.from_bytes(value) ^ int.from_bytes(stream)).to_bytes(len(value))
+    @cached_property
+    def _cipher(self) -> AESSIV:
+        from cryptography.hazmat.primitives.ciphers.aead import AESSIV  # the browser's Python lacks it
 
-    def _hash(self, purpose: bytes, value: bytes) -> bytes:
-        return hmac.digest(self._key, purpose + b":" + value, "sha256")
+        return AESSIV(self._key)
 
 
 async def stored_vault(database: Database) -> Vault:
