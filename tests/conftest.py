@@ -19,9 +19,9 @@ from pathlib import Path
 import pytest
 from hypothesis import settings
 
+from app.jobs import process
+from app.jobs.process import WorkerProcess
 from app.rooms.hub import GARBAGE
-from app.work import process
-from app.work.process import WorkerProcess
 from tests.isolation import protocols_restored
 from tests.needs import look_everywhere, need, report
 from tests.postgresql import Postgresql, shared

@@ -127,9 +127,9 @@ def test_every_module_is_a_program_once_it_is_joined(tmp_path: Path) -> None:
 
 
 def test_what_a_page_has_is_in_no_part() -> None:
-    assert part_of("site/room-main.js", "core/store.js") is None
-    path = part_of("site/room-main.js", "lenses/raft.js")
-    assert path == "bundles/site/room-main/js/lenses/raft.js"
+    assert part_of("core-pages/room-main.js", "core/store.js") is None
+    path = part_of("core-pages/room-main.js", "lenses/raft.js")
+    assert path == "bundles/core-pages/room-main/js/lenses/raft.js"
     part = bundle_at(path.removeprefix("bundles/"))
     assert part is not None
     assert "modules.functions['js/lenses/raft.js']" in part
@@ -151,14 +151,14 @@ def test_what_a_page_has_is_in_no_part() -> None:
         *(
             "core/store.js",
             "room/around.js",
-            "site/room-main/js/core/store.js",
+            "core-pages/room-main/js/core/store.js",
             "core/store/js/lenses/raft.js",
         ),
         *(
-            "site/room-main/js/lenses/nobody.js",
-            "site/room-main/js/../js/lenses/raft.js",
+            "core-pages/room-main/js/lenses/nobody.js",
+            "core-pages/room-main/js/../js/lenses/raft.js",
             "a" * 300 + ".js",
-            "site/room-main/js/\0.js",
+            "core-pages/room-main/js/\0.js",
         ),
     ],
 )
@@ -302,7 +302,7 @@ def test_what_cannot_be_joined_is_named_and_served_as_it_was_written(
     with pytest.raises(CannotJoin, match=why):
         module("js/lenses/mine.js", lambda _: file)
     served = bundle_at(
-        "site/room-main/js/lenses/mine.js", lambda name: file if "mine" in name else STATIC / name
+        "core-pages/room-main/js/lenses/mine.js", lambda name: file if "mine" in name else STATIC / name
     )
     assert served is not None
     assert "import * as it from'../../../../../js/lenses/mine.js'" in served

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from app.pages.scripts import modules_of
+from app.rendering.scripts import modules_of
 from app.resources import STATIC
 from app.texts import catalogue, catalogue_for, picture_texts, room_texts
 from protocols.registry import PROTOCOLS

@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from app.work.process import BYTES
-from app.work.queue import PROCESSES
+from app.jobs.process import BYTES
+from app.jobs.queue import PROCESSES
 
 ROOT = Path(__file__).parent.parent
 SERVER_BYTES = 2_000_000_000

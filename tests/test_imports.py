@@ -1,5 +1,6 @@
-"""Imports point one way. In the core: protocols, app.sim, app.rooms, app.pages, app.web, app.server. Then the
-wings: check, learn, teach, and operate beside them. No file and no folder imports itself by way of others.
+"""Imports point one way. In the core: protocols, app.sim, app.rooms, app.rendering, app.web, app.server.
+Then the wings: check, learn, teach, and operate beside them. No file and no folder imports itself by way of
+others.
 """
 
 import ast
@@ -32,7 +33,7 @@ ENGINE = {
     *("app.sim", "app.storage", "app.zookeeper", "protocols"),
 }
 """What knows nothing of requests and pages."""
-CORE = ENGINE | {"app.pages", "app.server", "app.visitors", "app.web", "app.work"}
+CORE = ENGINE | {"app.rendering", "app.server", "app.visitors", "app.web", "app.jobs"}
 MAY_IMPORT = {
     "protocols": set(),
     "app.storage": set(),
@@ -43,8 +44,8 @@ MAY_IMPORT = {
     "app.custom_protocols": {"app.sim", "protocols"},
     "app.rooms": {"app.sim", "app.settings", "app.storage", "protocols"},
     "app.zookeeper": {"app.rooms", "app.sim", "app.settings", "app.storage", "protocols"},
-    "app.work": ENGINE | {"app.visitors"},
-    "app.pages": CORE - {"app.server", "app.web"},
+    "app.jobs": ENGINE | {"app.visitors"},
+    "app.rendering": CORE - {"app.server", "app.web"},
     "app.web": CORE - {"app.server"},
     "app.server": CORE,
     "app.check": CORE,

@@ -16,7 +16,8 @@ MAY_IMPORT = {
     "learn": {*LAYERS, "check"},
     "teach": {*LAYERS, "check", "learn"},
     "operate": {*LAYERS},
-    "site": {*LAYERS, "check", "learn"},
+    "core-pages": {*LAYERS, "check", "learn"},
+    "site": {"core", "pages"},
 }
 """What a folder of `static/js` may import besides itself."""
 

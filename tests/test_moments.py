@@ -5,7 +5,7 @@ import json
 from app.learn.lessons.compiled import still_of as still_of_lesson
 from app.learn.lessons.moments import recorded, stills_of_lesson, trace_of, whole_run
 from app.learn.lessons.shelf import Shelf
-from app.pages.moments import flights_of, still_of
+from app.rendering.moments import flights_of, still_of
 from app.sim.scenario import catalogue, load_scenario, shipped_scenario
 
 AGAIN = "run .venv/bin/python -m scripts.record_moments"

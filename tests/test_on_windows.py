@@ -61,7 +61,7 @@ def test_a_monitor_is_told_how_a_zookeeper_server_does(address: str) -> None:
 def test_what_has_no_end_is_ended_by_the_clock() -> None:
     """Nothing bounds the processor's time there."""
     work = "a.WorkerProcess(seconds=1).compute(a.pack(sum, (range(10**18),)))"
-    script = f"import app.work.process as a; {work}"
+    script = f"import app.jobs.process as a; {work}"
     assert (
         run("-c", script).stderr.splitlines()[-1].startswith(b"app.sim.errors.Refused: This takes more time")
     )

@@ -1,7 +1,7 @@
 """Joins the scripts of a page: one has all that the page begins with, and one each what it fetches later.
 
-`bundles/site/room-main.js` begins the page whose module is `js/site/room-main.js`.
-`bundles/site/room-main/js/lenses/raft.js` has that lens, and what it needs beyond the first script.
+`bundles/core-pages/room-main.js` begins the page whose module is `js/core-pages/room-main.js`.
+`bundles/core-pages/room-main/js/lenses/raft.js` has that lens, and what it needs beyond the first script.
 """
 
 from __future__ import annotations

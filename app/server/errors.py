@@ -9,8 +9,8 @@ from fastapi.exceptions import RequestValidationError
 from starlette.exceptions import HTTPException
 from starlette.responses import JSONResponse, Response
 
-from app.pages.language import language
-from app.pages.render import error_page
+from app.rendering.language import language
+from app.rendering.render import error_page
 from app.sim.errors import Refused
 from app.sim.json_text import syntax_mistake
 from app.storage.database import NotKept, Unavailable

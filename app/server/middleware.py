@@ -10,7 +10,7 @@ from starlette.responses import JSONResponse, Response
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 from starlette.websockets import WebSocket
 
-from app.pages.headers import HEADERS, PART, WORKER, frame_headers
+from app.rendering.headers import HEADERS, PART, WORKER, frame_headers
 from app.server.errors import body_of, response_of
 from app.server.proxy import Proxy
 from app.server.request_text import in_utf8

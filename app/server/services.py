@@ -13,9 +13,11 @@ from fastapi import Request
 from starlette.datastructures import State
 
 from app.custom_protocols.watching import Watch
-from app.pages.first_picture import FirstPictures
-from app.pages.render import prepare_pages
-from app.pages.way_in import WayIn
+from app.jobs.process import WorkerProcess
+from app.jobs.queue import PROCESSES, WorkQueue, compute_in, thread_queue
+from app.rendering.first_picture import FirstPictures
+from app.rendering.render import prepare_pages
+from app.rendering.way_in import WayIn
 from app.rooms.hub import LIVE, Hub
 from app.rooms.room import Room
 from app.rooms.seating import NoClasses, Seating
@@ -30,8 +32,6 @@ from app.sim.scenario import shipped_files, shipped_scenario
 from app.storage.opening import database_at
 from app.storage.postgresql import Postgresql
 from app.storage.writer import Writer
-from app.work.process import WorkerProcess
-from app.work.queue import PROCESSES, WorkQueue, compute_in, thread_queue
 from app.zookeeper.client_ports import ClientPorts
 from app.zookeeper.vault import stored_vault
 

@@ -17,7 +17,7 @@ from starlette.responses import JSONResponse
 from starlette.types import Receive, Scope, Send
 from starlette.websockets import WebSocket, WebSocketDisconnect, WebSocketDisconnected
 
-from app.pages.language import language
+from app.rendering.language import language
 from app.rooms import wire
 from app.rooms.bucket import Bucket
 from app.rooms.hub import Hub

@@ -11,9 +11,9 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse, Response
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-from app.pages.language import language
-from app.pages.render import render
-from app.pages.scripts import modules_of
+from app.rendering.language import language
+from app.rendering.render import render
+from app.rendering.scripts import modules_of
 from app.server.errors import STATUS, body_of
 from app.sim.errors import Refused
 from app.storage.database import NotKept, Unavailable
@@ -89,7 +89,7 @@ def starting(request: Request) -> Response:
     refused = Refused("starting")
     status = STATUS[refused.code]
     if "text/html" in request.headers.get("accept", ""):
-        answer = render(request, "starting.html", status, modules=modules_of("site/starting-main.js"))
+        answer = render(request, "starting.html", status, modules=modules_of("core-pages/starting-main.js"))
     else:
         answer = JSONResponse(body_of(refused, language(request)), status)
     answer.headers["Retry-After"] = "1"

@@ -6,12 +6,12 @@ from starlette.types import Scope
 
 from app.bundles.pages import FOLDER, bundle_at
 from app.custom_protocols.shelf import lens_of
-from app.pages.caching import EDITION, KEEP, LENS, REVALIDATE, PageFiles
-from app.pages.encodings import ENCODINGS, accepted_encodings
-from app.pages.file_versions import static_version
-from app.pages.scripts import file_of
-from app.work.answers_kept import AnswersKept
-from app.work.threads import OneAtATime
+from app.jobs.answers_kept import AnswersKept
+from app.jobs.threads import OneAtATime
+from app.rendering.caching import EDITION, KEEP, LENS, REVALIDATE, PageFiles
+from app.rendering.encodings import ENCODINGS, accepted_encodings
+from app.rendering.file_versions import static_version
+from app.rendering.scripts import file_of
 
 KEPT_BYTES = 60_000_000
 _join = OneAtATime()

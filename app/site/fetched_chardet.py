@@ -1,4 +1,4 @@
-"""The module `chardet` of the browser's Python (app/pages/program.py). When it is first imported, it
+"""The module `chardet` of the browser's Python (app/rendering/program.py). When it is first imported, it
 downloads the real package and puts that in its own place. Most visitors open no file, and never need it."""
 
 import sys

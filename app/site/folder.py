@@ -25,12 +25,12 @@ from app.bundles.pages import FOLDER
 from app.bundles.pages import bundle_at as bundled
 from app.learn.lessons.shelf import Shelf
 from app.learn.levels.shelf import own_level_folders
-from app.pages.caching import RUNTIME
-from app.pages.file_versions import name_of, static_version
-from app.pages.program import compressed_program
-from app.pages.render import render
-from app.pages.scripts import modules_of
 from app.pictures.player import player
+from app.rendering.caching import RUNTIME
+from app.rendering.file_versions import name_of, static_version
+from app.rendering.program import compressed_program
+from app.rendering.render import render
+from app.rendering.scripts import modules_of
 from app.rooms.hub import LIVE
 from app.server.application import create_app
 from app.server.live_room import make_live
@@ -134,7 +134,7 @@ def _choose(shelf: Shelf, only: Collection[str]) -> None:
 
 
 async def _needs_server(request: Request) -> Response:
-    modules = modules_of("site/plain-main.js")
+    modules = modules_of("core-pages/plain-main.js")
     return render(request, "needs-server.html", later=("pages", "join"), modules=modules)
 
 

@@ -7,7 +7,7 @@ from hashlib import blake2b
 from pathlib import Path
 
 from app.bundles.pages import FOLDER
-from app.pages.file_versions import static_version
+from app.rendering.file_versions import static_version
 from app.resources import STATIC
 from app.site.metadata import file_of
 from app.site.publishing import PAGE, named_in

@@ -6,6 +6,7 @@ from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
 from functools import partial
 
+from app.jobs.queue import compute_in
 from app.keep_running import LastingTask
 from app.rooms.room import Room
 from app.rooms.shared import SharedHub
@@ -17,7 +18,6 @@ from app.teach.classes.shared import SharedClasses
 from app.teach.courses.deleting import keep_deleting
 from app.teach.courses.platforms import mark_for
 from app.teach.lti.platforms import read_platforms
-from app.work.queue import compute_in
 
 
 def check_platforms(settings: Settings) -> None:

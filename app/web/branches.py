@@ -7,7 +7,8 @@ import msgspec
 from fastapi import APIRouter, Query, Request, Response
 from starlette.responses import StreamingResponse
 
-from app.pages.language import language
+from app.jobs.queue import draw
+from app.rendering.language import language
 from app.sim.config import shortest_values
 from app.sim.errors import Refused, find
 from app.sim.excerpts import Excerpt
@@ -24,7 +25,6 @@ from app.web.room_models import (
     TraceFile,
 )
 from app.web.rooms import check_length
-from app.work.queue import draw
 
 DRAWN_BEFORE = 2_000_000  # virtual microseconds, when a space-time diagram is asked for without `from`
 MOST_DRAWN = 20_000

@@ -23,7 +23,7 @@ PACKED = re.compile(r"([0-9]{1,8})\.([A-Za-z0-9_-]*)")
 T = TypeVar("T")
 
 
-class Action(NamedTuple):
+class SharedAction(NamedTuple):
     """One press or arrangement, with the moment before it: `LoggedAction` in the browser."""
 
     seq: int
@@ -37,8 +37,8 @@ class Action(NamedTuple):
 
 class SharedExperiment(NamedTuple):
     journal: Journal
-    actions: list[Action]
-    pose: Action | None
+    actions: list[SharedAction]
+    pose: SharedAction | None
     """The marks that wait for *Go on* at the journal's last moment."""
     title: str
     """Its question as the author saw it, or the author's own words. Either is a user's text."""
@@ -119,7 +119,7 @@ def _read(config: str, rest: str) -> SharedExperiment:
     return SharedExperiment(journal, actions, waiting, title[:MAX_TITLE_LENGTH], bool(is_reworded))
 
 
-def _action(row: _Row, steps: _Steps) -> Action:
+def _action(row: _Row, steps: _Steps) -> SharedAction:
     moment = steps[msgspec.convert(row.moment, wire.Count)][:2] if isinstance(row.moment, int) else row.moment
     seq, time = (msgspec.convert(it, wire.Count) for it in moment)
     fields = [
@@ -131,7 +131,7 @@ def _action(row: _Row, steps: _Steps) -> Action:
         for kind, target, *short in row.marks
     ]
     marks = msgspec.convert(fields, wire.Marks)
-    return Action(seq, time, marks, (row.service, row.picture), _origin(row, seq, time))
+    return SharedAction(seq, time, marks, (row.service, row.picture), _origin(row, seq, time))
 
 
 def _origin(row: _Row, seq: int, time: int) -> dict[str, Any] | None:

@@ -11,9 +11,9 @@ from typing import TYPE_CHECKING, Annotated, NamedTuple
 from fastapi import APIRouter, Path, Request
 from starlette.responses import FileResponse, Response
 
-from app.pages.language import language
-from app.pages.render import render
-from app.pages.scripts import modules_of
+from app.rendering.language import language
+from app.rendering.render import render
+from app.rendering.scripts import modules_of
 from app.resources import DOCS
 from app.sim.errors import Refused
 from app.texts import LANGS, Lang
@@ -72,7 +72,7 @@ def text(request: Request, name: Annotated[str, Path(max_length=80)]) -> Respons
 def _page(request: Request, shown: Text | None) -> Response:
     """Render a page of the manual, with the contents beside the text."""
     return render(
-        request, "manual.html", later=("pages", "manual"), modules=modules_of("site/manual-main.js"),
+        request, "manual.html", later=("pages", "manual"), modules=modules_of("core-pages/manual-main.js"),
         contents=CONTENTS, shown=shown, languages=_languages_of(shown.name) if shown else "",
     )  # fmt: skip
 

@@ -6,8 +6,8 @@ from fastapi import APIRouter, Query, Request, Response
 from starlette.responses import FileResponse, JSONResponse
 
 from app import __version__
-from app.pages.caching import cached_response
-from app.pages.render import render
+from app.rendering.caching import cached_response
+from app.rendering.render import render
 from app.resources import STATIC
 from app.rooms.hub import Hub
 from app.sim.errors import Refused

@@ -7,11 +7,11 @@ import asyncio
 from fastapi import APIRouter, Request
 from starlette.responses import RedirectResponse, Response
 
-from app.pages.moments import still_of
-from app.pages.render import render
-from app.pages.scripts import lenses_of, modules_of
-from app.pages.way_in import WayIn
 from app.quorum.published import FITS, PUBLISHED, TOLERANCES
+from app.rendering.moments import still_of
+from app.rendering.render import render
+from app.rendering.scripts import lenses_of, modules_of
+from app.rendering.way_in import WayIn
 from app.rooms.hub import LIVE
 from app.sim.scenario import catalogue
 from app.sim.subject import picture_of_run
@@ -29,7 +29,7 @@ async def home(request: Request) -> Response:
         return RedirectResponse("protocols")
     way_in: WayIn = await asyncio.to_thread(request.app.state.way_in, request)
     return render(
-        request, "home.html", later=("pages",), modules=modules_of("site/home/main.js"),
+        request, "home.html", later=("pages",), modules=modules_of("core-pages/home/main.js"),
         first_lesson=way_in.lesson, round=way_in.round,
         card=way_in.round and way_in.round.card, has_course=has_course_cookie(request),
         has_seat=has_seat_cookie(request),
@@ -42,7 +42,7 @@ async def protocols(request: Request) -> Response:
     await asyncio.to_thread(catalogue)  # when the server has just started, it is still being read
     gallery = [(summary_of(name), scenarios_about(name)) for name in compare.names()]
     return render(
-        request, "protocols.html", later=("pages",), modules=modules_of("site/protocols-main.js"),
+        request, "protocols.html", later=("pages",), modules=modules_of("core-pages/protocols-main.js"),
         gallery=gallery, room_of=room_of, still_of=still_of, picture_of=picture_of_run,
     )  # fmt: skip
 
@@ -50,7 +50,7 @@ async def protocols(request: Request) -> Response:
 @router.get("/tools")
 async def tools(request: Request) -> Response:
     """Show the tools for people's own protocols and clusters."""
-    return render(request, "tools.html", later=("pages",), modules=modules_of("site/plain-main.js"))
+    return render(request, "tools.html", later=("pages",), modules=modules_of("core-pages/plain-main.js"))
 
 
 @router.get("/compare")
@@ -60,7 +60,7 @@ async def comparison(request: Request) -> Response:
     lenses = lenses_of(list(compare.WORST))
     return render(
         request, "compare.html", later=("pages", "player", "compare"), n=5, lenses=" ".join(lenses),
-        modules=modules_of("site/compare/main.js", *(f"lenses/{name}.js" for name in lenses)),
+        modules=modules_of("core-pages/compare/main.js", *(f"lenses/{name}.js" for name in lenses)),
         worst=compare.worst_scenarios(), rows=rows, needs=compare.protocols_for_needs(rows),
         pairs=compare.pairs(), room_of=room_of, summaries=request.app.state.summaries(),
     )  # fmt: skip

@@ -7,8 +7,8 @@ from fastapi import APIRouter, Path, Request, Response
 from pydantic import BaseModel
 
 from app.custom_protocols.shelf import is_custom
-from app.pages.caching import cached_response
-from app.pages.scripts import lenses_of
+from app.rendering.caching import cached_response
+from app.rendering.scripts import lenses_of
 from app.sim.describe import choices, list_options, options_as_written
 from app.sim.errors import Refused
 from app.sim.previews import first_config, preview

@@ -7,13 +7,13 @@ from typing import TYPE_CHECKING, Annotated, Any
 from fastapi import APIRouter, Query, Request
 from starlette.responses import Response
 
-from app.pages.caching import KEEP
-from app.pages.first_picture import place_of
-from app.pages.language import language
-from app.pages.link_previews import card, experiment_card, room_card, title_and_summary
-from app.pages.program import program_archive, program_name
-from app.pages.render import render
-from app.pages.scripts import lenses_of, modules_of
+from app.rendering.caching import KEEP
+from app.rendering.first_picture import place_of
+from app.rendering.language import language
+from app.rendering.link_previews import card, experiment_card, room_card, title_and_summary
+from app.rendering.program import program_archive, program_name
+from app.rendering.render import render
+from app.rendering.scripts import lenses_of, modules_of
 from app.rooms.hub import LIVE, Hub
 from app.sim.config import ClusterConfig
 from app.sim.previews import first_room
@@ -22,8 +22,8 @@ from app.texts import texts_of
 from protocols.registry import PROTOCOLS
 
 if TYPE_CHECKING:
-    from app.pages.first_picture import FirstPictures
-    from app.pages.stills import Place
+    from app.rendering.first_picture import FirstPictures
+    from app.rendering.stills import Place
 
 router = APIRouter(include_in_schema=False)
 Name = Annotated[str, Query(max_length=60)]
@@ -52,7 +52,7 @@ def open_moment(request: Request, scenario: Name = "", protocol: Name = "", show
     else:
         told = experiment_card(request, show)
     room = _as_request(first_room(protocol)) if protocol in PROTOCOLS and not scenario else None
-    return render(request, "open.html", modules=modules_of("site/open-main.js"), card=told, room=room)
+    return render(request, "open.html", modules=modules_of("core-pages/open-main.js"), card=told, room=room)
 
 
 @router.get("/workbench/{name}.xz")
@@ -124,7 +124,7 @@ def _room_page(
     program: str = "",
     picture: str = "",
 ) -> Response:
-    modules = modules_of("site/room-main.js", *lens_files(first))
+    modules = modules_of("core-pages/room-main.js", *lens_files(first))
     rest = modules.later_addresses(request.app.state.settings.sources, *AROUND)
     return render(
         request, "room.html", room_id=id, title=title, modules=modules, then=rest, first=" ".join(first),

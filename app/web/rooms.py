@@ -5,6 +5,7 @@ from typing import Annotated, Any, Self
 from fastapi import APIRouter, Request, Response
 from pydantic import Field, model_validator
 
+from app.jobs.queue import read_text, take_turn
 from app.rooms import wire
 from app.rooms.hub import Hub
 from app.sim.config import ClusterConfig, read_config, read_journal_config
@@ -18,7 +19,6 @@ from app.visitors import address
 from app.web.dependencies import LAST, PROBLEMS, AHub, ARoom, MyRoom, SomePorts, Strict, json_bytes, not_kept
 from app.web.room_models import RoomDescription
 from app.web.room_titles import title_of
-from app.work.queue import read_text, take_turn
 from app.zookeeper.client_ports import for_real_clients
 from app.zookeeper.typed import drivers_command
 from protocols.registry import PROTOCOLS

@@ -4,8 +4,8 @@ from typing import Annotated, Any
 
 from fastapi import APIRouter, Path, Request, Response
 
-from app.pages.caching import cached_response
-from app.pages.moments import Flight, flights_of
+from app.rendering.caching import cached_response
+from app.rendering.moments import Flight, flights_of
 from app.sim.errors import Refused
 from app.sim.law_source import definitions_of
 from app.sim.previews import scenario_run

@@ -1,7 +1,7 @@
 """Encryption of the secrets that real clients bring into a room.
 
-The cipher is AES-SIV (RFC 5297). It seals equal values with equal salts equally, so servers can compare sealed
-identities.
+The cipher is AES-SIV (RFC 5297). It seals equal values with equal salts equally, so servers can compare
+sealed identities.
 """
 
 from __future__ import annotations

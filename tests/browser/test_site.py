@@ -286,7 +286,7 @@ def test_scripts_are_joined_and_parts_come_when_they_are_used(visit: Open) -> No
       .filter(name => name?.endsWith('.js'))"""
     loaded = set(page.evaluate(scripts))
     assert {name for name in loaded if "bundles/" not in name} == {"js/pages/theme.js", "js/site/language.js"}
-    assert "bundles/site/room-main.js" in loaded
+    assert "bundles/core-pages/room-main.js" in loaded
     assert menu not in loaded
     node.click(button="right")
     expect(page.get_by_role("menu")).to_be_visible()
@@ -457,7 +457,7 @@ def test_what_a_browser_keeps_is_one_tabs_at_a_time(visit: Open, host: Host) -> 
     storage = (
         first.locator("script[type=module]")
         .get_attribute("src")
-        .replace("bundles/site/open-main.js", "js/core/program/storage.js")
+        .replace("bundles/core-pages/open-main.js", "js/core/program/storage.js")
     )
     load = f"import('{storage}').then(it => (globalThis.storage = it).load())"
     assert first.evaluate(load) == []

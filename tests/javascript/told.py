@@ -20,8 +20,8 @@ from app.learn.lessons.compiled import lesson_as_json
 from app.learn.lessons.shelf import Shelf
 from app.learn.lessons.words import BOUND, Texts
 from app.learn.search.index import other_documents, question_documents, term_documents
-from app.pages.navigation import ENTRANCES, IN_THE_COURSE
 from app.quorum.published import PUBLISHED, TOLERANCES
+from app.rendering.navigation import ENTRANCES, IN_THE_COURSE
 from app.sim.config import ClusterConfig, read_config
 from app.sim.delays import NAMES, read_delay
 from app.sim.describe import describe_services

@@ -1,6 +1,6 @@
 """The archive of the program that browsers load."""
 
-from app.pages.program import APP, ELSEWHERE
+from app.rendering.program import APP, ELSEWHERE
 
 
 def test_what_is_left_out_has_not_been_renamed() -> None:

@@ -11,7 +11,7 @@ from PIL import Image
 
 from app.__main__ import main
 from app.learn.lessons.skeleton import FILES
-from app.pages.file_versions import static_version
+from app.rendering.file_versions import static_version
 from app.site.cli import write_site
 from app.site.folder import (
     FORMER,

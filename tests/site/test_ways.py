@@ -11,7 +11,7 @@ ALLOWED = {
     "js/figure/stills/small.js": {"fetch("},  # stills that were drawn beforehand, which are files
     "js/learn/progress/handing.js": {"fetch("},  # a course is on the server, also for a lab's page
     "js/core/reachable.js": {"fetch("},  # asks whether the network is back, so never the program
-    "js/site/open-main.js": {"fetch("},  # asks for a page, which is never the program's
+    "js/core-pages/open-main.js": {"fetch("},  # asks for a page, which is never the program's
     "js/core/pipe.js": {"new EventSource("},  # the way round a network that lets no WebSocket through
 }
 

@@ -8,8 +8,8 @@ import pytest
 from PIL import Image
 from starlette.routing import Route
 
-from app.pages.headers import frame_headers
-from app.pages.scripts import modules_of
+from app.rendering.headers import frame_headers
+from app.rendering.scripts import modules_of
 from app.server.application import all_routers
 from tests.serving import Served
 from tests.teach.classes.held import Browser

@@ -3,19 +3,19 @@
 import httpx
 import pytest
 
-from app.pages.file_versions import static_version
+from app.rendering.file_versions import static_version
 from tests.serving import Served
 from tests.sweeping import for_each
 
 LARGE_FILE = "/static/vendor/swagger-ui/swagger-ui-bundle.js"
 TAGGED = [
     "/static/vendor/lit-html/lit-html.js",
-    "/static/VERSION/js/site/room-main.js",
+    "/static/VERSION/js/core-pages/room-main.js",
     LARGE_FILE,
     "/i18n/en.json",
     "/api/protocols/2pc/recording",
 ]
-UNTAGGED = ["/api/protocols", "/static/VERSION/bundles/site/room-main/js/lenses/raft.js"]
+UNTAGGED = ["/api/protocols", "/static/VERSION/bundles/core-pages/room-main/js/lenses/raft.js"]
 
 
 def get(served: Served, path: str, accepted: str, **headers: str) -> httpx.Response:

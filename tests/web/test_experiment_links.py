@@ -14,14 +14,14 @@ from app.sim.config import read_config, read_journal_config, shortest_values
 from app.sim.errors import Refused
 from app.sim.frozen import FROZEN
 from app.sim.scenario import read_file
-from app.web.experiment_links import Action, read_experiment
+from app.web.experiment_links import SharedAction, read_experiment
 from tests.released.stored import HERE
 
 SAMPLES = json.loads((HERE / "experiment-links.json").read_text(encoding="utf-8"))
 DIGESTS = {"live-1": "5655163c3958e8d4", "live-2": "44d9ad7abc6c15f4", "live-3": "0ee1e0e48f859bcb"}
 
 
-def as_in_browser(action: Action) -> dict:
+def as_in_browser(action: SharedAction) -> dict:
     fields = {name: value for name, value in action._asdict().items() if value is not None}
     return json.loads(msgspec.json.encode(fields))
 

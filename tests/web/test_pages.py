@@ -10,7 +10,7 @@ import pytest
 
 from app.bundles.pages import bundle_at
 from app.keep_running import LastingTask
-from app.pages.file_versions import files_in, name_of, static_version
+from app.rendering.file_versions import files_in, name_of, static_version
 from protocols.registry import PROTOCOLS
 from tests.serving import Served, serving
 from tests.sweeping import for_each
@@ -111,11 +111,11 @@ def test_files_are_compressed_and_asked_after(served: Served) -> None:
 
 
 def test_the_files_of_an_edition_are_kept_for_good(served: Served) -> None:
-    named = f"/static/{static_version().name}/js/site/room-main.js"
+    named = f"/static/{static_version().name}/js/core-pages/room-main.js"
     kept = served.http.get(named)
     assert "immutable" in kept.headers["cache-control"]
     assert kept.headers["content-encoding"] == "gzip"
-    assert kept.text == served.http.get("/static/js/site/room-main.js").text
+    assert kept.text == served.http.get("/static/js/core-pages/room-main.js").text
     assert served.http.get(f"/static/{static_version().name}/js/nothing.js").status_code == 404
     assert served.http.get(f"/static/{static_version().name}/../../pyproject.toml").status_code == 404
 
@@ -132,7 +132,7 @@ def test_the_files_of_an_edition_are_kept_for_good(served: Served) -> None:
 def test_a_joined_script_comes_in_the_best_encoding_that_is_accepted(
     served: Served, accepted: str, encoding: str | None
 ) -> None:
-    path = "site/room-main/js/lenses/raft.js"
+    path = "core-pages/room-main/js/lenses/raft.js"
     address = f"/static/{static_version().name}/bundles/{path}"
     answer = served.http.get(address, headers={"Accept-Encoding": accepted})
     assert answer.headers.get("content-encoding") == encoding
@@ -142,8 +142,8 @@ def test_a_joined_script_comes_in_the_best_encoding_that_is_accepted(
 
 def test_a_page_from_before_an_update_goes_on_with_what_there_is(served: Served) -> None:
     """Nobody keeps that: it is not what its address said."""
-    old = served.http.get("/static/0123456789ab/js/site/room-main.js")
-    assert old.text == served.http.get("/static/js/site/room-main.js").text
+    old = served.http.get("/static/0123456789ab/js/core-pages/room-main.js")
+    assert old.text == served.http.get("/static/js/core-pages/room-main.js").text
     assert old.headers["cache-control"] == "no-cache"
 
 
@@ -239,9 +239,9 @@ def test_the_api_describes_itself_from_our_own_files(served: Served) -> None:
 @pytest.mark.parametrize(
     ("page", "entry"),
     [
-        ("/live", "site/room-main.js"),
-        ("/", "site/home/main.js"),
-        ("/compare", "site/compare/main.js"),
+        ("/live", "core-pages/room-main.js"),
+        ("/", "core-pages/home/main.js"),
+        ("/compare", "core-pages/compare/main.js"),
         ("/museum", "learn/museum-main.js"),
         ("/quorum", "room/quorum/main.js"),
         ("/quorum/table", "room/quorum/table-main.js"),
@@ -269,7 +269,7 @@ def test_for_those_who_change_them_modules_are_served_as_they_are_written() -> N
     with serving(sources=True) as other:
         text = other.http.get("/live").text
         named = re.findall(r'rel="modulepreload" href="([^"]+)"', text)
-        assert f'src="/static/{static_version().name}/js/site/room-main.js"' in text
+        assert f'src="/static/{static_version().name}/js/core-pages/room-main.js"' in text
         assert f"/static/{static_version().name}/js/core/store.js" in named
         assert "/** " in other.http.get(named[0]).text
 
@@ -298,7 +298,7 @@ def test_the_files_that_the_live_room_names_are_few_and_compressed(
     fetch, and the socket's messages. benchmarks/loading.py measures all of that, and has the limit.
 
     The page has a picture of the room, so it needs a room that nobody has used, and time to draw it."""
-    monkeypatch.setattr("app.pages.first_picture.PATIENCE", None)
+    monkeypatch.setattr("app.rendering.first_picture.PATIENCE", None)
     with serving() as fresh:
         fresh.http.headers["Accept-Encoding"] = accepted
         page = fresh.http.get("/live", headers=HTML)

@@ -15,9 +15,9 @@ from threading import Event
 
 import pytest
 
+from app.jobs.answers_kept import AnswersKept
+from app.jobs.queue import LEAST, Piece, WorkQueue, thread_queue
 from app.sim.errors import Refused
-from app.work.answers_kept import AnswersKept
-from app.work.queue import LEAST, Piece, WorkQueue, thread_queue
 from tests.serving import PATIENCE, Served, wait_until
 from tests.zookeeper.opened import until
 
@@ -98,7 +98,7 @@ def test_kept_answers_have_a_size_in_bytes() -> None:
 
 
 async def test_a_queue_keeps_so_many_bytes_of_answers(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("app.work.queue.KEPT_BYTES", 40)
+    monkeypatch.setattr("app.jobs.queue.KEPT_BYTES", 40)
     queue = Queue(2)
     for n in range(12):
         queue.add(f"no{n:02}")
@@ -149,7 +149,7 @@ async def test_nothing_goes_on_for_somebody_who_has_left(queue: Queue) -> None:
 async def test_a_full_queue_refuses_whoever_waits_for_most(
     queue: Queue, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("app.work.queue.MOST_WAITING", 5 * LEAST)
+    monkeypatch.setattr("app.jobs.queue.MOST_WAITING", 5 * LEAST)
     queue.add("running", "greedy")
     greedy = [queue.add(f"greedy {n}", "greedy") for n in range(5)]
     with pytest.raises(Refused, match="Try again in a moment"):
@@ -163,7 +163,7 @@ async def test_a_full_queue_refuses_whoever_waits_for_most(
 
 
 async def test_an_idle_process_ends(queue: Queue, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("app.work.queue.PATIENCE", 0.01)
+    monkeypatch.setattr("app.jobs.queue.PATIENCE", 0.01)
     queue.add("a")
     await queue.answer("a")
     await until(lambda: queue.workers[1].ended)
@@ -205,7 +205,7 @@ SEARCH = {"what": "non-linearizable", "nodes": 9, "n": 9, "w": 1, "r": 9}
 async def test_the_process_that_draws_stays_and_finishes_what_it_has_begun(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr("app.work.queue.PATIENCE", 0.01)
+    monkeypatch.setattr("app.jobs.queue.PATIENCE", 0.01)
     queue = Queue(1, is_lasting=True)
     drawn, waiting = queue.add("drawn"), queue.add("waiting")
     await until(lambda: queue.asked == ["drawn"])
@@ -216,7 +216,7 @@ async def test_the_process_that_draws_stays_and_finishes_what_it_has_begun(
     await asyncio.sleep(0.05)
     (worker,) = queue.workers
     assert (queue.asked, worker.killed, worker.ended) == (["drawn"], False, False)
-    monkeypatch.setattr("app.work.queue.LONG_PATIENCE", 0.01)
+    monkeypatch.setattr("app.jobs.queue.LONG_PATIENCE", 0.01)
     queue.add("last")
     await queue.answer("last")
     await until(lambda: worker.ended)
@@ -280,7 +280,7 @@ def test_a_search_ends_when_its_visitor_leaves(served: Served) -> None:
 @pytest.mark.skipif(sys.platform != "linux", reason="other systems may refuse the memory limit")
 def test_memory_is_limited_also_where_the_system_refuses_the_limit_of_time() -> None:
     script = (
-        "import resource as r, app.work.process as a; r.setrlimit(r.RLIMIT_CPU, (600, 600)); a._limit(900);"
+        "import resource as r, app.jobs.process as a; r.setrlimit(r.RLIMIT_CPU, (600, 600)); a._limit(900);"
         "assert r.getrlimit(r.RLIMIT_AS)[0] == a.BYTES"
     )
     subprocess.run([sys.executable, "-c", script], check=True)

@@ -14,8 +14,8 @@ from typing import Any
 
 import pytest
 
+from app.jobs.process import WorkerProcess, pack
 from app.sim.errors import Refused
-from app.work.process import WorkerProcess, pack
 from tests.sweeping import sampled
 
 
@@ -93,7 +93,7 @@ def test_ctrl_c_is_meant_for_the_server(process: WorkerProcess) -> None:
 
 
 def test_an_answer_has_a_longest_length(process: WorkerProcess, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("app.work.process.LONGEST_ANSWER", 10_000)
+    monkeypatch.setattr("app.jobs.process.LONGEST_ANSWER", 10_000)
     assert len(ask(process, talkative, 9_000)) == 9_000
     with pytest.raises(Refused, match="more time or memory"):
         ask(process, talkative, 11_000)

@@ -9,9 +9,9 @@ from pydantic import Field
 
 from app.check.explore.finding import find_schedule
 from app.check.explore.store import What
+from app.jobs.queue import compute
 from app.sim.config import read_config
 from app.web.dependencies import Strict, json_bytes
-from app.work.queue import compute
 
 router = APIRouter(prefix="/api/quorum", tags=["api"])
 Few = Annotated[int, Field(ge=1, le=9)]

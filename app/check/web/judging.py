@@ -12,10 +12,10 @@ from fastapi import APIRouter, Query, Request, Response
 from app.check.history.recording import command_of, is_key_value
 from app.check.verdicts import count_costs, judge_history
 from app.check.web.judging_models import BranchCosts, JudgedHistory
+from app.jobs.queue import compute
 from app.sim.errors import Refused, find
 from app.sim.timeline import Timeline
 from app.web.dependencies import ABranch, Seq, json_bytes
-from app.work.queue import compute
 from protocols.key_value import Command
 from protocols.registry import client_of
 

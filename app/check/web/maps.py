@@ -8,10 +8,10 @@ from typing import Annotated
 from fastapi import APIRouter, Path, Request, Response
 
 from app.check.explore.every.ways import Map
-from app.pages.caching import cached_response
+from app.jobs.queue import draw
+from app.rendering.caching import cached_response
 from app.sim.errors import Refused
 from app.sim.trace import encode
-from app.work.queue import draw
 from protocols.registry import PROTOCOLS, until_replaced
 
 router = APIRouter(prefix="/api/protocols", tags=["api"])

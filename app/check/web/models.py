@@ -7,8 +7,8 @@ import msgspec
 from fastapi import APIRouter, Path, Query, Request, Response
 
 from app.check.explore.models import CLOCKS, MODELS, Model, config_of
-from app.pages.render import render
-from app.pages.scripts import modules_of
+from app.rendering.render import render
+from app.rendering.scripts import modules_of
 from app.sim.previews import full_run
 from app.texts import LANGS
 from app.texts import catalogue as texts

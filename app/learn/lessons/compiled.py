@@ -45,7 +45,7 @@ def lesson_summary(lesson: Lesson) -> dict[str, Any]:
 
 
 def still_of(lesson: Lesson, step: str = "") -> str:
-    """Return the address of the small still of a lesson or a step (app/pages/moments.py)."""
+    """Return the address of the small still of a lesson or a step (app/rendering/moments.py)."""
     if lesson.is_custom:
         return f"/api/lessons/{lesson.name}/stills#{step}"
     return f"steps/{lesson.name}#{step}" if step else f"lessons#{lesson.name}"

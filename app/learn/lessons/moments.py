@@ -10,9 +10,9 @@ from typing import Any, NamedTuple
 from app.learn.lessons.compiled import lesson_as_json
 from app.learn.lessons.runner import Run
 from app.learn.lessons.shelf import Shelf
-from app.pages.moments import MOMENTS, STILLS, Flight
 from app.pictures.picture import Moment
 from app.pictures.small import Small, read_sheet, ring_at, sheet_of
+from app.rendering.moments import MOMENTS, STILLS, Flight
 from app.sim.describe import describe_services
 from app.sim.expectations import end_of
 from app.sim.previews import MOST_PLAYED

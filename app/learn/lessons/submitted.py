@@ -1,5 +1,5 @@
 """A lesson that somebody has sent: checked, and written down so that its run is there again without looking
-for anything. What strangers have written is checked apart from the server (app/work/queue.py).
+for anything. What strangers have written is checked apart from the server (app/jobs/queue.py).
 """
 
 from __future__ import annotations

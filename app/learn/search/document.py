@@ -36,7 +36,7 @@ class Document(msgspec.Struct, omit_defaults=True):
     only: Lang | None = None
     """The one interface language in which it is shown, if another document is its translation."""
     picture: str | None = None
-    """The address of its small still (app/pages/moments.py)."""
+    """The address of its small still (app/rendering/moments.py)."""
     in_course: bool = False
     """Whether a step belongs to a lesson of the ZooKeeper course."""
     plays: str = ""

@@ -8,7 +8,7 @@ from app.learn.search import course, practice, reference, runs
 from app.learn.search.document import Document
 from app.learn.search.pages import page_documents
 from app.learn.search.phrasings import phrasings
-from app.pages.navigation import Page
+from app.rendering.navigation import Page
 
 
 def term_documents(shelf: Shelf) -> list[Document]:

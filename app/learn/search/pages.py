@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from app.learn.search.document import Document, Words
 from app.learn.search.runs import catalogue_text
-from app.pages.navigation import Page
+from app.rendering.navigation import Page
 from app.texts import full_catalogue
 
 SECTIONS = {

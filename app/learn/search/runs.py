@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from app.learn.search.document import Document, Kind, Words, in_both
-from app.pages.moments import still_of
+from app.rendering.moments import still_of
 from app.sim.scenario import PRODUCTION, Scenario, catalogue, shipped_scenario
 from app.texts import LANGS, full_catalogue
 from app.web.protocols import summary_of

@@ -8,8 +8,8 @@ from app.learn.lessons.compiled import lesson_summary
 from app.learn.lessons.paths import path_summaries, paths
 from app.learn.web.shelf import AShelf
 from app.learn.web.topics import lenses_for
-from app.pages.render import render
-from app.pages.scripts import modules_of
+from app.rendering.render import render
+from app.rendering.scripts import modules_of
 
 pages = APIRouter(include_in_schema=False)
 

@@ -10,10 +10,10 @@ from starlette.responses import Response
 from app.learn.levels.shelf import levels
 from app.learn.web import foundations
 from app.learn.web.shelf import AShelf
-from app.pages.moments import still_of
-from app.pages.program import program_name
-from app.pages.render import render
-from app.pages.scripts import lenses_of, modules_of
+from app.rendering.moments import still_of
+from app.rendering.program import program_name
+from app.rendering.render import render
+from app.rendering.scripts import lenses_of, modules_of
 from app.sim.scenario import incidents, shipped_scenario
 from app.web import compare
 from app.web.protocols import summary_of

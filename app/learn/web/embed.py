@@ -7,24 +7,24 @@ from urllib.parse import parse_qs, urlencode, urlsplit
 from fastapi import APIRouter, Query, Request
 from starlette.responses import Response
 
+from app.jobs.queue import draw
 from app.learn.lessons.compiled import dare_text, lesson_summary
 from app.learn.lessons.shelf import Shelf
 from app.learn.web.first_picture import find_lesson
 from app.learn.web.shelf import AShelf
 from app.learn.web.stills import StillAddress, draw_frame, draw_picture
-from app.pages.caching import cached_response
-from app.pages.file_versions import static_version
-from app.pages.first_picture import wait_for
-from app.pages.language import language
-from app.pages.link_previews import title_and_summary
-from app.pages.render import render
-from app.pages.scripts import lenses_of, modules_of
 from app.pictures.picture import Theme
 from app.pictures.player import player
+from app.rendering.caching import cached_response
+from app.rendering.file_versions import static_version
+from app.rendering.first_picture import wait_for
+from app.rendering.language import language
+from app.rendering.link_previews import title_and_summary
+from app.rendering.render import render
+from app.rendering.scripts import lenses_of, modules_of
 from app.sim.errors import Refused
 from app.texts import pick
 from app.visitors import prefix, public_address
-from app.work.queue import draw
 from protocols.registry import PROTOCOLS
 
 pages = APIRouter(prefix="/embed", include_in_schema=False)

@@ -5,12 +5,12 @@ from typing import Annotated, Any
 
 from fastapi import Depends, Path, Request
 
+from app.jobs.queue import draw
 from app.learn.lessons.shelf import Shelf
 from app.learn.lessons.visitors_lessons import NAMED
 from app.learn.web.stills import Lessons, draw_lesson
-from app.pages.first_picture import place_of, wait_for
-from app.pages.language import language
-from app.work.queue import draw
+from app.rendering.first_picture import place_of, wait_for
+from app.rendering.language import language
 
 
 async def find_lesson(shelf: Shelf, name: str) -> Lessons:

@@ -8,20 +8,20 @@ from typing import Annotated
 import msgspec
 from fastapi import APIRouter, Path, Request, Response
 
+from app.jobs.queue import take_turn
 from app.learn.invent import NAME
 from app.learn.invent.cards import Design, design_named, designs
 from app.learn.invent.free import verdict_on
 from app.learn.invent.guide import whole_game
 from app.learn.web.rounds import way_in
 from app.learn.web.shelf import AShelf
-from app.pages.caching import cached_response
-from app.pages.language import language
-from app.pages.link_previews import Card
-from app.pages.render import render
-from app.pages.scripts import modules_of
+from app.rendering.caching import cached_response
+from app.rendering.language import language
+from app.rendering.link_previews import Card
+from app.rendering.render import render
+from app.rendering.scripts import modules_of
 from app.texts import catalogue
 from app.visitors import public_address
-from app.work.queue import take_turn
 
 router = APIRouter(prefix=f"/api/lessons/{NAME}", tags=["lessons"])
 pages = APIRouter(include_in_schema=False)

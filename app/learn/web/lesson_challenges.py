@@ -6,20 +6,20 @@ from weakref import WeakKeyDictionary
 
 from fastapi import APIRouter, Path, Query, Request
 
+from app.jobs.queue import compute
 from app.learn.lessons.moves import offered_moves, remark_on, until_remark
 from app.learn.lessons.runner import Moment, UndisturbedRun, Verdict, Watch
 from app.learn.lessons.shelf import Shelf
 from app.learn.lessons.visitors_lessons import NAMED
 from app.learn.tasks.challenge import judge
 from app.learn.web.shelf import AShelf, Name, the_shelf
-from app.pages.language import language
+from app.rendering.language import language
 from app.rooms.branch import Branch
 from app.sim.errors import Refused
 from app.sim.timeline import Timeline
 from app.texts import Lang
 from app.web.dependencies import AHub, Strict
 from app.web.rooms import Journal
-from app.work.queue import compute
 
 router = APIRouter(prefix="/api/lessons", tags=["lessons"])
 

@@ -21,10 +21,10 @@ from app.learn.web.practice import skills
 from app.learn.web.shelf import AShelf, LessonName, address_after, explaining_lessons
 from app.learn.web.shop_page import shop_of
 from app.learn.web.taught import skills_after
-from app.pages.language import language
-from app.pages.link_previews import Card, card
-from app.pages.render import render
-from app.pages.scripts import lenses_of, modules_of
+from app.rendering.language import language
+from app.rendering.link_previews import Card, card
+from app.rendering.render import render
+from app.rendering.scripts import lenses_of, modules_of
 from app.sim.errors import Refused
 from app.texts import texts_of
 from protocols.registry import PROTOCOLS
@@ -58,7 +58,7 @@ BESIDE_PARTS = {
     5: ("live", "znodes"),
     7: ("compare",),
 }
-"""The pages (app/pages/navigation.py) that belong to each part of the course."""
+"""The pages (app/rendering/navigation.py) that belong to each part of the course."""
 
 
 @pages.get("/lessons")
@@ -121,7 +121,7 @@ def examination(request: Request, shelf: AShelf) -> Response:
 def homework(request: Request, shelf: AShelf) -> Response:
     """Show the homework: how to set up a real ZooKeeper ensemble, and what is built on it."""
     lessons = [lesson_summary(shelf.lesson(name)) for name in PRACTICE if name in shelf.folders()]
-    modules = modules_of("site/plain-main.js")
+    modules = modules_of("core-pages/plain-main.js")
     return render(request, "homework.html", later=("pages", "homework"), modules=modules, lessons=lessons)
 
 

@@ -8,6 +8,7 @@ import msgspec
 from fastapi import APIRouter, Query, Request, Response
 from pydantic import Field
 
+from app.jobs.queue import compute, draw
 from app.learn.exam_proofs import prove_as_json
 from app.learn.lessons import exam
 from app.learn.lessons.compiled import left_alone, lesson_as_json, lesson_summary, recording, solution
@@ -17,7 +18,7 @@ from app.learn.lessons.shelf import Shelf
 from app.learn.web.first_picture import find_lesson
 from app.learn.web.shelf import AShelf, LessonName, Name, address_after
 from app.learn.web.stills import draw_small_stills
-from app.pages.caching import cached_response
+from app.rendering.caching import cached_response
 from app.sim.describe import describe_services
 from app.sim.errors import Refused
 from app.sim.timeline import Journal as Commands
@@ -27,7 +28,6 @@ from app.texts import LANGS
 from app.visitors import address
 from app.web.dependencies import LAST, AHub, Strict, json_bytes, not_kept
 from app.web.rooms import MadeRoom
-from app.work.queue import compute, draw
 
 router = APIRouter(prefix="/api/lessons", tags=["lessons"])
 

@@ -13,8 +13,8 @@ from app.learn.levels.game import replay
 from app.learn.levels.level import MAX_MOVES
 from app.learn.levels.shelf import level_named, levels, shelf_of
 from app.learn.web.shelf import AShelf, Name
-from app.pages.render import render
-from app.pages.scripts import lenses_of, modules_of
+from app.rendering.render import render
+from app.rendering.scripts import lenses_of, modules_of
 from app.sim.trace import encode
 from app.texts import LANGS, texts_of
 from app.web.dependencies import Strict, json_bytes

@@ -12,14 +12,14 @@ from msgspec import convert, to_builtins
 from msgspec.json import encode
 from pydantic import Field
 
+from app.jobs.queue import compute, take_turn
 from app.learn.practice.versions import FIRST
 from app.learn.web.shelf import the_shelf
 from app.learn.web.taught import teaching_of
-from app.pages.render import render
-from app.pages.scripts import modules_of
+from app.rendering.render import render
+from app.rendering.scripts import modules_of
 from app.sim.errors import Refused
 from app.web.dependencies import PROBLEMS, Strict, json_bytes
-from app.work.queue import compute, take_turn
 
 pages = APIRouter(include_in_schema=False)
 router = APIRouter(prefix="/api/practice", tags=["api"], responses=PROBLEMS)

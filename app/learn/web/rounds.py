@@ -8,11 +8,11 @@ from app.learn.lessons.rounds import FIRST_ROUND, ROUNDS, UNLISTED_ROUNDS, liste
 from app.learn.lessons.shelf import Shelf
 from app.learn.web.shelf import LAST_CARD, AShelf, first_lesson, rounds_on, the_shelf
 from app.learn.web.shop_page import openings_of, shop_of
-from app.pages.language import language
-from app.pages.link_previews import card
-from app.pages.render import render
-from app.pages.scripts import modules_of
-from app.pages.way_in import FirstRound, WayIn
+from app.rendering.language import language
+from app.rendering.link_previews import card
+from app.rendering.render import render
+from app.rendering.scripts import modules_of
+from app.rendering.way_in import FirstRound, WayIn
 from app.sim.errors import Refused
 from app.visitors import public_address
 

@@ -6,18 +6,18 @@ from collections.abc import Callable
 import msgspec
 from fastapi import APIRouter, Request, Response
 
+from app.jobs.threads import OneAtATime
 from app.learn.glossary.entries import TOPICS, glossary, written_forms
 from app.learn.lessons.shelf import Shelf
 from app.learn.levels.shelf import levels
 from app.learn.search.index import other_documents, question_documents, term_documents
 from app.learn.web.shelf import AShelf, the_shelf
-from app.pages.caching import cached_response
-from app.pages.file_versions import static_version
-from app.pages.language import language
-from app.pages.navigation import served_pages
-from app.pages.render import render
-from app.pages.scripts import modules_of
-from app.work.threads import OneAtATime
+from app.rendering.caching import cached_response
+from app.rendering.file_versions import static_version
+from app.rendering.language import language
+from app.rendering.navigation import served_pages
+from app.rendering.render import render
+from app.rendering.scripts import modules_of
 
 pages = APIRouter(include_in_schema=False)
 STATIC_ANSWERS = (

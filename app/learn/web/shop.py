@@ -8,14 +8,14 @@ from typing import Annotated, Any
 import msgspec
 from fastapi import APIRouter, Path, Query, Request, Response
 
+from app.jobs.queue import take_turn
 from app.learn.lessons.rounds import UNLISTED_CHALLENGES
 from app.learn.lessons.runner import Run
 from app.learn.lessons.shelf import Shelf
 from app.learn.shop.game import Game
 from app.learn.shop.turn import turn_of, words_of
 from app.learn.web.shelf import AShelf, Name, rounds_on
-from app.pages.caching import cached_response
-from app.work.queue import take_turn
+from app.rendering.caching import cached_response
 
 router = APIRouter(prefix="/api/lessons", tags=["lessons"])
 

@@ -6,7 +6,7 @@ from typing import Any
 from app.learn.lessons.rounds import ROUNDS
 from app.learn.lessons.shelf import Shelf
 from app.learn.web.shop import challenges_in_shop, turn_as_json
-from app.pages.way_in import Shop
+from app.rendering.way_in import Shop
 from app.texts import LANGS, Lang, catalogue
 
 GAME_TEXTS = (

@@ -1,5 +1,5 @@
 """What stands in for a run that is not played: before its scripts have come, without them, in feeds, and
-where somebody pastes its address. The process that draws does this (app/work/queue.py)."""
+where somebody pastes its address. The process that draws does this (app/jobs/queue.py)."""
 
 from __future__ import annotations
 
@@ -12,11 +12,11 @@ from app.learn.lessons.moments import stills_of_lesson
 from app.learn.lessons.runner import Run
 from app.learn.shop.poster import poster
 from app.learn.tasks.challenge import run_of_lesson
-from app.pages.stills import EXACT, Place, Stage, mark_words
 from app.pictures.painted import png
 from app.pictures.picture import PHONE_TYPE_PX, Moment, Part, Size, Theme, Word, drawing, picture
 from app.pictures.recordings import recording_at
 from app.pictures.small import sheet_of
+from app.rendering.stills import EXACT, Place, Stage, mark_words
 from app.sim.errors import Refused, find
 from app.sim.previews import preview, scenario_run
 from app.sim.scenario import shipped_scenario

@@ -15,8 +15,8 @@ from app.learn.levels.shelf import levels
 from app.learn.search.runs import catalogue_text
 from app.learn.topics.source import Summary, Topic, Words, comparisons, summaries, topics
 from app.learn.web.shelf import AShelf, Name
-from app.pages.render import render
-from app.pages.scripts import lenses_of, modules_of
+from app.rendering.render import render
+from app.rendering.scripts import lenses_of, modules_of
 from app.sim.errors import Refused
 from app.sim.scenario import incidents, shipped_scenario
 from app.texts import LANGS
@@ -29,7 +29,7 @@ Links = dict[str, Words]
 
 @pages.get("/topics")
 def list_of_topics(request: Request) -> Response:
-    modules = modules_of("site/plain-main.js")
+    modules = modules_of("core-pages/plain-main.js")
     return render(request, "topics.html", later=("pages", "topics"), modules=modules, summaries=summaries())
 
 

@@ -5,6 +5,7 @@ from typing import Annotated
 from fastapi import APIRouter, Depends, Header, Request, Response
 from pydantic import Base64Bytes
 
+from app.jobs.queue import compute
 from app.learn.lessons.submitted import examine
 from app.learn.lessons.visitors_lessons import VisitorsLessons, name_of
 from app.learn.lessons.zipped import example
@@ -13,7 +14,6 @@ from app.sim.errors import Refused
 from app.texts import LANGS
 from app.visitors import address
 from app.web.dependencies import AHub, Strict
-from app.work.queue import compute
 
 router = APIRouter(tags=["lessons"])
 

@@ -14,10 +14,10 @@ from starlette.responses import Response
 from app.custom_protocols.shelf import is_custom
 from app.learn.labs.compiled import compiled_lab, lab_summary
 from app.learn.labs.lab import find_lab, labs
-from app.pages.caching import cached_response
-from app.pages.program import program_name
-from app.pages.render import render
-from app.pages.scripts import lenses_of, modules_of
+from app.rendering.caching import cached_response
+from app.rendering.program import program_name
+from app.rendering.render import render
+from app.rendering.scripts import lenses_of, modules_of
 from app.resources import STATIC
 from protocols.registry import PROTOCOLS
 

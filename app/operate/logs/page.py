@@ -4,9 +4,9 @@
 from fastapi import APIRouter, Request
 from starlette.responses import Response
 
-from app.pages.program import program_name
-from app.pages.render import render
-from app.pages.scripts import lenses_of, modules_of
+from app.rendering.program import program_name
+from app.rendering.render import render
+from app.rendering.scripts import lenses_of, modules_of
 
 pages = APIRouter(include_in_schema=False)
 

@@ -1,7 +1,7 @@
 """How long is the outage? The page and its figures: a configuration becomes a cluster, and its leader crashes
 a thousand times.
 
-All of it is computed apart from the server (app/work/queue.py).
+All of it is computed apart from the server (app/jobs/queue.py).
 """
 
 from __future__ import annotations
@@ -11,17 +11,17 @@ from typing import Annotated, Any
 from fastapi import APIRouter, Request, Response
 from pydantic import Field
 
+from app.jobs.queue import compute, read_text
 from app.operate.configs.answers import describe_cluster
 from app.operate.outage.jobs import PARTS, cut, elections, record_crash_of
 from app.operate.outage.published import CURVES, MEDIANS
-from app.pages.language import language
-from app.pages.program import program_name
-from app.pages.render import render
-from app.pages.scripts import lenses_of, modules_of
+from app.rendering.language import language
+from app.rendering.program import program_name
+from app.rendering.render import render
+from app.rendering.scripts import lenses_of, modules_of
 from app.sim.trace import encode
 from app.sim.units import micros
 from app.web.dependencies import Strict, json_bytes
-from app.work.queue import compute, read_text
 
 router = APIRouter(prefix="/api", tags=["api"])
 pages = APIRouter(include_in_schema=False)

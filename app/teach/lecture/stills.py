@@ -1,4 +1,4 @@
-"""Draws the picture at which a screen rests. The process that draws runs this (app/work/queue.py)."""
+"""Draws the picture at which a screen rests. The process that draws runs this (app/jobs/queue.py)."""
 
 from __future__ import annotations
 

@@ -5,7 +5,7 @@ from typing import Annotated
 import msgspec
 from fastapi import Depends, Request, Response
 
-from app.pages.language import language
+from app.rendering.language import language
 from app.sim.errors import Refused
 from app.teach.classes.events import LEAD
 from app.teach.classes.keeping import Role

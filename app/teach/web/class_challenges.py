@@ -9,7 +9,7 @@ from pydantic import Field
 from app.learn.tasks.attempt import Attempt
 from app.learn.tasks.challenge import challenge_id
 from app.learn.web.lesson_challenges import ChallengeResult, judged, replayed
-from app.pages.language import language
+from app.rendering.language import language
 from app.sim.errors import Refused
 from app.teach.classes.events import Attempted
 from app.teach.classes.session import Session, wall_milliseconds

@@ -5,10 +5,10 @@ from typing import Annotated
 from fastapi import APIRouter, Query, Request, Response
 from starlette.responses import RedirectResponse
 
-from app.pages.first_picture import place_of
-from app.pages.program import program_name
-from app.pages.render import render
-from app.pages.scripts import lenses_of, modules_of
+from app.rendering.first_picture import place_of
+from app.rendering.program import program_name
+from app.rendering.render import render
+from app.rendering.scripts import lenses_of, modules_of
 from app.teach.classes.events import LEAD
 from app.teach.classes.session import Session
 from app.teach.courses.seats import course_of_class

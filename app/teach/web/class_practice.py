@@ -7,6 +7,7 @@ from typing import Annotated, Any, Literal
 from fastapi import APIRouter, Depends, Query, Request, Response
 from pydantic import Field
 
+from app.jobs.queue import compute
 from app.learn.levels.frames import description_of
 from app.learn.levels.level import MAX_MOVES, Level
 from app.learn.levels.shelf import level_named, levels
@@ -16,7 +17,7 @@ from app.learn.practice.text import say
 from app.learn.tasks.level import LevelTask
 from app.learn.tasks.registry import task_named
 from app.learn.web.shelf import AShelf
-from app.pages.scripts import lenses_of
+from app.rendering.scripts import lenses_of
 from app.sim.errors import Refused
 from app.sim.trace import encode
 from app.teach.classes.events import LEAD, Attempted, Demonstrate
@@ -31,7 +32,6 @@ from app.teach.classes.state import Question
 from app.teach.web.class_access import AClass, AStudent, Led, SomeClasses, acknowledge, private_json
 from app.texts import texts_of
 from app.web.dependencies import Strict, json_bytes
-from app.work.queue import compute
 
 router = APIRouter(prefix="/api", tags=["classes"])
 

@@ -9,7 +9,7 @@ from typing import Annotated, Any
 from fastapi import APIRouter, Depends, Query, Request, Response
 
 from app.learn.web.shelf import AShelf
-from app.pages.language import language
+from app.rendering.language import language
 from app.sim.errors import Refused
 from app.storage.database import NotKept, Unavailable
 from app.teach.classes.export import Table, answers_csv, answers_table, as_json, students_csv, students_table

@@ -5,8 +5,9 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Query, Request, Response
 
-from app.pages.language import language
+from app.jobs.queue import draw
 from app.pictures.picture import Theme
+from app.rendering.language import language
 from app.rooms.room import Room
 from app.sim.errors import Refused
 from app.sim.previews import MOST_PLAYED
@@ -19,7 +20,6 @@ from app.teach.lecture.part_rooms import begin_run, stage_of
 from app.teach.lecture.stills import draw_moment, moment_of
 from app.teach.web.class_access import AClass, AConductor, require_lead
 from app.web.dependencies import AHub
-from app.work.queue import draw
 
 router = APIRouter(prefix="/api/classes/{id}", include_in_schema=False, dependencies=[Depends(require_lead)])
 Name = Annotated[str, Query(max_length=200)]

@@ -7,7 +7,8 @@ import msgspec
 from fastapi import APIRouter, Depends, Header, Request, Response
 from pydantic import Field
 
-from app.pages.language import language
+from app.jobs.threads import OneAtATime
+from app.rendering.language import language
 from app.rooms.hub import LIVE, Hub
 from app.rooms.room import Room
 from app.rooms.shares import holder_of
@@ -46,7 +47,6 @@ from app.teach.web.course_joining import (
 from app.teach.web.storyboards import plan_left
 from app.visitors import address, from_this_machine, prefix, public_address
 from app.web.dependencies import AHub, Strict, not_kept, unique_keys
-from app.work.threads import OneAtATime
 
 router = APIRouter(prefix="/api", tags=["classes"])
 Token = Annotated[str, Field(max_length=200)]

@@ -5,6 +5,7 @@ from typing import Annotated
 from fastapi import APIRouter, Depends, Request, Response
 from pydantic import Base64Bytes, Field
 
+from app.jobs.queue import compute
 from app.sim.errors import Refused
 from app.storage.database import Database, keep
 from app.teach.courses.course import Course, new_id, read_title
@@ -24,7 +25,6 @@ from app.teach.web.class_access import private_json
 from app.teach.web.course_access import ADatabase, Id, Now, Taught
 from app.teach.web.courses import Title
 from app.web.dependencies import Strict
-from app.work.queue import compute
 
 router = APIRouter(prefix="/api/courses/{id}", tags=["courses"])
 

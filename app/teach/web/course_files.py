@@ -10,7 +10,7 @@ from pydantic import Field
 
 from app.learn.lessons.shelf import Shelf
 from app.learn.web.shelf import AShelf
-from app.pages.language import language
+from app.rendering.language import language
 from app.sim.errors import Refused
 from app.storage.database import keep
 from app.teach.classes.images import MB, Images

@@ -9,11 +9,12 @@ import msgspec
 from fastapi import APIRouter, Query, Request, Response
 from pydantic import Base64Bytes, Field
 
+from app.jobs.queue import compute
 from app.learn.lessons.shelf import Shelf
 from app.learn.practice.registry import KINDS
 from app.learn.practice.text import say
 from app.learn.web.shelf import AShelf
-from app.pages.language import language
+from app.rendering.language import language
 from app.sim.errors import Refused
 from app.storage.database import Database
 from app.teach.classes.csv_text import csv_text
@@ -46,7 +47,6 @@ from app.teach.web.course_access import ADatabase, Now, Staffed, Taught, course_
 from app.teach.web.course_students import Column, Named
 from app.texts import LANGS, Lang, full_catalogue
 from app.web.dependencies import Strict
-from app.work.queue import compute
 
 router = APIRouter(prefix="/api/courses/{id}", tags=["courses"])
 LARGE_STANDINGS = 10_000

@@ -6,7 +6,8 @@ from typing import Annotated
 from fastapi import APIRouter, Depends, Request, Response
 from pydantic import Base64Bytes, Field
 
-from app.pages.language import language
+from app.jobs.queue import compute
+from app.rendering.language import language
 from app.sim.errors import Refused
 from app.storage.database import keep
 from app.teach.classes.csv_text import csv_text
@@ -31,7 +32,6 @@ from app.teach.web.course_access import ACourse, ADatabase, Id, Now, Staffed, Ta
 from app.texts import full_catalogue
 from app.visitors import public_address
 from app.web.dependencies import Strict
-from app.work.queue import compute
 
 router = APIRouter(prefix="/api/courses/{id}", tags=["courses"])
 Column = Annotated[int, Field(ge=0, lt=MAX_COLUMNS)]

@@ -9,6 +9,7 @@ from weakref import WeakValueDictionary
 from fastapi import APIRouter, Query, Request, Response
 from pydantic import Field
 
+from app.jobs.queue import compute_in
 from app.learn.tasks.attempt import Attempt
 from app.learn.tasks.question import QuestionTask
 from app.learn.tasks.skill import SkillTask
@@ -34,7 +35,6 @@ from app.teach.web.course_access import (
 )
 from app.teach.web.course_assignments import TaskId
 from app.web.dependencies import Strict, json_bytes, the_hub
-from app.work.queue import compute_in
 
 router = APIRouter(prefix="/api/courses/{id}/assignments/{assignment}", tags=["courses"])
 T = TypeVar("T")

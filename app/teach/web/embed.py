@@ -6,7 +6,7 @@ from fastapi import APIRouter, Path, Request
 from starlette.responses import Response
 
 from app.learn.web.shelf import AShelf
-from app.pages.render import render
+from app.rendering.render import render
 from app.sim.errors import Refused
 from app.teach.classes.plan import Plan, ready_plans
 from app.teach.web.class_access import AClass

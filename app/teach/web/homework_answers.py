@@ -10,6 +10,7 @@ from weakref import WeakKeyDictionary
 from fastapi import APIRouter, Path, Query, Request, Response
 from pydantic import Field
 
+from app.jobs.queue import compute_in
 from app.learn.tasks.attempt import Attempt
 from app.learn.tasks.skill import Seat, SkillTask
 from app.learn.web.shelf import AShelf
@@ -23,7 +24,6 @@ from app.teach.web import class_plan
 from app.teach.web.class_access import AClass, AStudent, SomeClasses, private_json, the_classes
 from app.teach.web.class_scores import record_score
 from app.web.dependencies import Strict, json_bytes
-from app.work.queue import compute_in
 
 router = APIRouter(prefix="/api/classes/{id}/homework", tags=["homework"])
 T = TypeVar("T")

@@ -2,8 +2,8 @@
 
 from fastapi import APIRouter, Request, Response
 
-from app.pages.render import render
-from app.pages.scripts import modules_of
+from app.rendering.render import render
+from app.rendering.scripts import modules_of
 from app.teach.classes.session import Session
 from app.teach.web.class_access import AClass, assists, has_course, renew_cookies, sends_scores
 from app.visitors import public_address

@@ -17,9 +17,9 @@ from pydantic import Field
 from starlette.responses import RedirectResponse
 
 from app.learn.web.shelf import AShelf
-from app.pages.language import language
-from app.pages.render import render
-from app.pages.scripts import modules_of
+from app.rendering.language import language
+from app.rendering.render import render
+from app.rendering.scripts import modules_of
 from app.sim.errors import Refused
 from app.storage.digest import digest
 from app.teach.classes.events import LEAD, End

@@ -11,10 +11,10 @@ from pydantic import Field
 
 from app.learn.lessons.shelf import Shelf
 from app.learn.web.shelf import AShelf
-from app.pages.headers import frame_headers
-from app.pages.language import language
-from app.pages.render import render
-from app.pages.scripts import modules_of
+from app.rendering.headers import frame_headers
+from app.rendering.language import language
+from app.rendering.render import render
+from app.rendering.scripts import modules_of
 from app.sim.errors import Refused
 from app.storage.digest import digest
 from app.teach.classes.plan import LessonPart, Plan, read_plan, ready_plans

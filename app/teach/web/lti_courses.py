@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 from fastapi import Request, Response
 from pydantic import Field
 
-from app.pages.language import language
+from app.rendering.language import language
 from app.sim.errors import Refused
 from app.storage.database import Database, keep
 from app.teach.classes.nicknames import nickname

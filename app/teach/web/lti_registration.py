@@ -7,8 +7,8 @@ from typing import Annotated, Any
 from fastapi import APIRouter, Request, Response
 from pydantic import Field
 
-from app.pages.render import render
-from app.pages.scripts import modules_of
+from app.rendering.render import render
+from app.rendering.scripts import modules_of
 from app.teach.web.lti import CHOOSE, LAUNCH, LOGIN, ATool, own_url
 from app.web.dependencies import Strict
 

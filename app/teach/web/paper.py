@@ -13,13 +13,14 @@ from pydantic import BaseModel, BeforeValidator, Field, ValidationError
 from starlette.datastructures import QueryParams
 from starlette.responses import Response
 
+from app.jobs.queue import compute
 from app.learn.practice.registry import CONVENTIONS, KINDS
 from app.learn.practice.text import say
 from app.learn.practice.versions import VERSIONS, version_for
-from app.pages.headers import HEADERS
-from app.pages.language import language
-from app.pages.render import render
-from app.pages.scripts import modules_of
+from app.rendering.headers import HEADERS
+from app.rendering.language import language
+from app.rendering.render import render
+from app.rendering.scripts import modules_of
 from app.sim.errors import Refused
 from app.teach.courses.week_plans import taught_skills
 from app.teach.exams import items
@@ -31,7 +32,6 @@ from app.teach.exams.variants import slots_of, variants_of
 from app.teach.web.course_access import Now, staffed_course, the_database
 from app.texts import LANGS, pick
 from app.visitors import public_address
-from app.work.queue import compute
 
 pages = APIRouter(prefix="/paper", include_in_schema=False)
 OptionalNumber = Annotated[int | None, BeforeValidator(lambda text: text or None)]

@@ -7,7 +7,8 @@ from typing import Annotated
 from fastapi import APIRouter, Request, Response
 from pydantic import Field
 
-from app.pages.scripts import lenses_of
+from app.jobs.queue import take_turn
+from app.rendering.scripts import lenses_of
 from app.sim.config import read_journal_config
 from app.sim.trace import encode
 from app.teach.classes.plan import LARGEST, ExperimentPart, Plan
@@ -16,7 +17,6 @@ from app.teach.lecture.trials import give_marks
 from app.teach.web.plan_links import check_sizes
 from app.web.dependencies import AHub, Strict
 from app.web.rooms import check_journal
-from app.work.queue import take_turn
 
 router = APIRouter(prefix="/api", tags=["classes"])
 

@@ -10,6 +10,7 @@ from hashlib import blake2b
 
 from fastapi import Request
 
+from app.jobs.queue import take_turn
 from app.rooms.hub import Hub
 from app.rooms.wire import Mark, Marks
 from app.sim.config import read_journal_config
@@ -20,7 +21,6 @@ from app.teach.lecture.experiments import experiment_of
 from app.teach.lecture.part_rooms import LARGEST_MOMENTS, read_moment, unzip_moment
 from app.web.experiment_links import is_experiment, size_of
 from app.web.rooms import Journal, check_journal
-from app.work.queue import take_turn
 
 MAX_ACTIONS = 2000
 """In all experiments of a plan. A browser remembers 1,000 actions, and a usual link has two."""

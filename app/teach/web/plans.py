@@ -11,9 +11,9 @@ from pydantic import Base64Bytes, Field
 from app.learn.lessons.lesson import Lesson
 from app.learn.lessons.words import spoken_text
 from app.learn.web.shelf import AShelf
-from app.pages.language import language
-from app.pages.render import render
-from app.pages.scripts import modules_of
+from app.rendering.language import language
+from app.rendering.render import render
+from app.rendering.scripts import modules_of
 from app.sim.errors import Refused
 from app.sim.scenario import catalogue
 from app.teach.classes.plan import Plan, SlidePart, check_plan_file, read_plan, ready_groups, ready_plans

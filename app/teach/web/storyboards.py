@@ -8,12 +8,13 @@ from fastapi import APIRouter, Depends, Query, Request, Response
 from msgspec.structs import replace
 from pydantic import Field
 
+from app.jobs.queue import draw
 from app.learn.lessons.shelf import Shelf
 from app.learn.web.first_picture import find_lesson
 from app.learn.web.shelf import AShelf
-from app.pages.caching import cached_response
-from app.pages.language import language
 from app.pictures.picture import Theme
+from app.rendering.caching import cached_response
+from app.rendering.language import language
 from app.sim.errors import Refused
 from app.teach.classes.images import Images
 from app.teach.classes.plan import (
@@ -34,7 +35,6 @@ from app.teach.web.class_access import AConductor, private_json, require_lead
 from app.teach.web.class_plan import check_plan, check_resources
 from app.texts import Lang
 from app.web.dependencies import AHub, Strict
-from app.work.queue import draw
 
 router = APIRouter(prefix="/api", tags=["classes"])
 MAX_DRAFT_PARTS = 10

@@ -5,8 +5,8 @@ from typing import Annotated
 from fastapi import APIRouter, Request, Response
 from pydantic import Field
 
-from app.pages.render import render
-from app.pages.scripts import modules_of
+from app.rendering.render import render
+from app.rendering.scripts import modules_of
 from app.sim.errors import Refused
 from app.teach.web.course_access import ACourse
 from app.teach.web.course_joining import course_by_code, open_class_of, student_address

@@ -5,8 +5,8 @@ from typing import Annotated
 
 from fastapi import APIRouter, Path, Request, Response
 
-from app.pages.render import render
-from app.pages.scripts import modules_of
+from app.rendering.render import render
+from app.rendering.scripts import modules_of
 
 pages = APIRouter(include_in_schema=False)
 

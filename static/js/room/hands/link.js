@@ -4,7 +4,7 @@
  * asked about first, whether it was shared before or after *Go on* (views/ask-first.js).
  *
  * While the experiment on screen is the link's, the address bar shows the link. Until the reader acts, opening it again in
- * this tab leads to the same room (site/open-main.js).
+ * this tab leads to the same room (core-pages/open-main.js).
  */
 
 import {unpackExperiment} from '../../core/experiment-link.js';

@@ -8,7 +8,7 @@ import {inHeader} from '../../pages/frame.js';
 /** @import {Ctx} from '../../types.js' */
 /** @typedef {{service: string, label: string, picture: string}} Tab */
 
-/** The live room's services, in the order of the header's links (`TABS` in app/pages/navigation.py). */
+/** The live room's services, in the order of the header's links (`TABS` in app/rendering/navigation.py). */
 const OF_SITE = ['2pc', '3pc', 'paxos', 'multi-paxos', 'raft', WITH_TREE, 'quorum'];
 /** Where room is short, this service is an offer of that one's tab. */
 const VARIANT = {service: 'multi-paxos', of: 'paxos'};

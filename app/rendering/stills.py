@@ -1,5 +1,5 @@
 """Draws the picture that stands in a room's page until its scripts have come. The process that draws does
-this (app/work/queue.py)."""
+this (app/jobs/queue.py)."""
 
 from __future__ import annotations
 

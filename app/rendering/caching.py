@@ -18,9 +18,9 @@ from starlette.staticfiles import NotModifiedResponse, StaticFiles
 from starlette.types import Scope
 
 from app.custom_protocols.shelf import lens_of
-from app.pages.encodings import compressed
-from app.pages.file_versions import StaticFilesVersion, static_version
-from app.work.threads import OneAtATime
+from app.jobs.threads import OneAtATime
+from app.rendering.encodings import compressed
+from app.rendering.file_versions import StaticFilesVersion, static_version
 
 REVALIDATE = {"Cache-Control": "no-cache"}
 KEEP = {"Cache-Control": "public, max-age=31536000, immutable"}

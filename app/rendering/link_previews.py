@@ -8,7 +8,7 @@ from urllib.parse import urlencode
 
 from fastapi import Request
 
-from app.pages.language import language
+from app.rendering.language import language
 from app.sim.errors import find, sentence
 from app.sim.scenario import shipped_scenario
 from app.texts import Lang

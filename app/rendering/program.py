@@ -11,9 +11,9 @@ from pathlib import Path
 from zipfile import ZipFile, ZipInfo
 
 import protocols
+from app.jobs.threads import OneAtATime
 from app.resources import SCENARIOS, SITE_LESSONS, STATIC
 from app.sim.encoding import decode_text
-from app.work.threads import OneAtATime
 
 APP = Path(__file__).parent.parent
 KINDS = (".py", ".toml", ".sql", ".json")

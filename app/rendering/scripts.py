@@ -8,7 +8,7 @@ from pathlib import Path
 from app.bundles.module import names_with_imports
 from app.bundles.pages import part_of, script_of
 from app.custom_protocols.shelf import lens_of
-from app.pages.file_versions import static_version
+from app.rendering.file_versions import static_version
 from app.resources import STATIC
 
 

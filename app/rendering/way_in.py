@@ -3,7 +3,7 @@
 
 from typing import NamedTuple
 
-from app.pages.link_previews import Card
+from app.rendering.link_previews import Card
 
 
 class Shop(NamedTuple):

@@ -1,6 +1,6 @@
 """The one way for work whose size a visitor chooses: reading long texts, drawing, searching, simulating.
 
-A route calls `compute`. The work is done in a process of its own (app/work/process.py), so it can't
+A route calls `compute`. The work is done in a process of its own (app/jobs/process.py), so it can't
 hold up the rooms. Whoever asks what somebody else is asking gets the same answer, computed once. No address
 has more than one process at a time, and nothing goes on for somebody who has left.
 
@@ -32,11 +32,11 @@ from starlette.exceptions import HTTPException
 from starlette.requests import Request
 
 from app.custom_protocols.shelf import is_custom
+from app.jobs.answers_kept import AnswersKept
+from app.jobs.process import pack
 from app.settings import Settings
 from app.sim.errors import Refused
 from app.visitors import address
-from app.work.answers_kept import AnswersKept
-from app.work.process import pack
 from protocols.registry import PROTOCOLS, SHIPPED, until_replaced
 
 T = TypeVar("T")
@@ -153,7 +153,7 @@ async def _wait_until_gone(request: Request | None) -> None:
 
 
 class Worker(Protocol):
-    """A process (app/work/process.py) or a thread. `compute` blocks."""
+    """A process (app/jobs/process.py) or a thread. `compute` blocks."""
 
     def prepare(self) -> None: ...
 

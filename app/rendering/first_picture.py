@@ -15,7 +15,7 @@ from app.texts import Lang
 if TYPE_CHECKING:
     from markupsafe import Markup
 
-    from app.pages.stills import Place
+    from app.rendering.stills import Place
     from app.rooms.room import Room
 
 PATIENCE = 0.3
@@ -45,7 +45,7 @@ async def wait_for(drawing: Awaitable[str | bytes], seconds: float | None) -> Ma
 
 
 class FirstPictures:
-    """Draws rooms as they stand. `compute` is `compute_in`, for everybody (app/work/queue.py)."""
+    """Draws rooms as they stand. `compute` is `compute_in`, for everybody (app/jobs/queue.py)."""
 
     def __init__(self, compute: Callable[..., Awaitable[str]]) -> None:
         self._compute = compute
@@ -69,7 +69,7 @@ class FirstPictures:
         return await wait_for(asyncio.shield(self._pictures[key][1]), self.patience and PATIENCE)
 
     async def _draw(self, *asked: Any) -> str:
-        from app.pages.stills import draw_room  # which takes time to load
+        from app.rendering.stills import draw_room  # which takes time to load
 
         try:
             return await self._compute(draw_room, *asked)

@@ -1,5 +1,5 @@
 """A process that computes what strangers have asked for, with limited memory and time. The rooms go on
-meanwhile, and what is too much ends that process alone. app/work/queue.py says what it computes next.
+meanwhile, and what is too much ends that process alone. app/jobs/queue.py says what it computes next.
 """
 
 from __future__ import annotations
@@ -94,7 +94,7 @@ class WorkerProcess:
 
     def _start(self) -> subprocess.Popen[bytes]:
         arguments = [str(it) for it in (NICENESS, self._seconds, self._protocols) if it is not None]
-        process = start_module("app.work.process", *arguments, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+        process = start_module("app.jobs.process", *arguments, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
         self._finalizer = finalize(self, _end, process)
         return process
 

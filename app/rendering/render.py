@@ -9,10 +9,10 @@ from fastapi import Request
 from starlette.responses import Response
 
 from app import __version__
-from app.pages.file_versions import static_version
-from app.pages.language import language
-from app.pages.navigation import navigation
-from app.pages.scripts import Scripts, modules_of
+from app.rendering.file_versions import static_version
+from app.rendering.language import language
+from app.rendering.navigation import navigation
+from app.rendering.scripts import Scripts, modules_of
 from app.resources import TEMPLATES
 from app.texts import LANGS
 from app.texts import catalogue as texts
@@ -35,10 +35,10 @@ def _templates() -> Jinja2Templates:
 def prepare_pages(sources: bool) -> None:
     """Load what pages need. That takes a third of a second, in which the first visitor's page would hold up
     all rooms."""
-    import app.pages.stills  # noqa: F401 (it takes long to load)
+    import app.rendering.stills  # noqa: F401 (it takes long to load)
 
     static_version()
-    modules_of("site/home/main.js").addresses(sources)
+    modules_of("core-pages/home/main.js").addresses(sources)
     for lang in LANGS:
         texts(lang, "pages")
     _templates().env.get_template("home.html")
