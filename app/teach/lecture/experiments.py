@@ -16,7 +16,7 @@ from app.sim.errors import Refused, sentence
 from app.teach.classes.plan import ExperimentPart
 from app.teach.classes.screen import Clip, Screen
 from app.texts import LANGS
-from app.web.experiment_links import Action, is_experiment, read_experiment
+from app.web.experiment_links import SharedAction, is_experiment, read_experiment
 from app.web.rooms import Journal
 
 MAX_LEAD_UPS = 12
@@ -28,8 +28,8 @@ MAX_MARKS = 48
 class Experiment(NamedTuple):
     journal: Journal
     """It ends at the pose."""
-    lead_up: list[Action]
-    pose: Action
+    lead_up: list[SharedAction]
+    pose: SharedAction
     title: str
     services: list[str]
     speed: float
@@ -63,7 +63,7 @@ def experiment_of(moment: str) -> Experiment:
     return Experiment(journal, lead_up, pose, shared.title, config.services, config.speed, shared.is_reworded)
 
 
-def _pose_of(action: Action, journal: Journal) -> tuple[Action, list[Action]]:
+def _pose_of(action: SharedAction, journal: Journal) -> tuple[SharedAction, list[SharedAction]]:
     """Return an action that has been given as marks that wait. A button such as *Write, and crash the leader*
     first makes a request, which is returned as an action of its own."""
     origin = action.origin or {}
@@ -76,14 +76,14 @@ def _pose_of(action: Action, journal: Journal) -> tuple[Action, list[Action]]:
     # A story opens with all that was arranged only if that is several marks.
     presses = [[text] for text in texts] if origin.get("arranged") else [texts]
     marks = action.marks if is_marked else tuple(mark for it in presses for mark in _marks_of(it))
-    pose = Action(since, origin["began"], marks, action.tab, None)
+    pose = SharedAction(since, origin["began"], marks, action.tab, None)
     request = {"since": action.seq, "began": action.time, "horizon": pose.time, "after": since}
     request["settled"] = origin["settled"]  # it is still open at the pose
     setup = [it for it in others if action.seq < it[0] <= since][:1]
     return pose, [action._replace(origin=request | {"actions": setup})] if setup else []
 
 
-def _last_commands(journal: Journal, service: str) -> Action:
+def _last_commands(journal: Journal, service: str) -> SharedAction:
     """Return what was done last in a link that names no actions. Background work is nobody's action."""
     given = [it for it in journal.commands if not it[2].startswith("load ")]
     if not given:
@@ -91,7 +91,7 @@ def _last_commands(journal: Journal, service: str) -> Action:
     last = [it for it in given if it[1] == given[-1][1]]
     seq, time, text = last[0]
     named = text.rpartition(" on ")[2] if " on " in text else service
-    return Action(seq, time, _marks_of([it[2] for it in last]), (named, ""), None)
+    return SharedAction(seq, time, _marks_of([it[2] for it in last]), (named, ""), None)
 
 
 def _marks_of(texts: list[str]) -> tuple[wire.Mark, ...]:
@@ -121,7 +121,7 @@ def _languages_without_own_title(part: ExperimentPart) -> list[str]:
     return [lang for lang, text in shown.items() if text == experiment.title and not experiment.is_reworded]
 
 
-def marks_at(pose: Action, screen: Screen) -> tuple[wire.Mark, ...] | None:
+def marks_at(pose: SharedAction, screen: Screen) -> tuple[wire.Mark, ...] | None:
     """Return the marks that stand on one of an experiment's screens."""
     if not screen.timer:
         return pose.marks if screen.kind == "experiment" else None
@@ -137,7 +137,7 @@ def experiment_screens(number: int, part: ExperimentPart) -> Iterator[Screen]:
     common: dict[str, Any] = {"title": title, "seq": pose.seq, "commands": commands, "before": before}
     common |= {"service": pose.tab[0], "untitled": _languages_without_own_title(part)}
 
-    def content(shown: Action, **more: Any) -> dict[str, Any]:
+    def content(shown: SharedAction, **more: Any) -> dict[str, Any]:
         return {"experiment": {**common, "show": shown.tab[:1], "picture": shown.tab[1], **more}}
 
     actions = [*experiment.lead_up, pose]
