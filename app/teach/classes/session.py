@@ -195,7 +195,7 @@ class Session:
 
     def record_attendance(self) -> None:
         """Store who is connected now, and do so again every ATTENDANCE_SECONDS while anybody is. The event of
-        that fact changes nothing in a class that is restored, so older versions can read it."""
+        that fact changes nothing in a class that is restored."""
         if self._attendance_due is not None:
             self._attendance_due.cancel()
             self._attendance_due = None

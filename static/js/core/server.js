@@ -42,10 +42,6 @@ export const expectAction = () => site?.expectAction();
 export const roomShown = () =>
   document.body.dataset.room || new URLSearchParams(location.hash.slice(1)).get('room') || '';
 
-/** The address of a room's page. @param {string} id @param {string} [query] */
-export const roomAt = (id, query = '') =>
-  site ? `${BASE}/rooms/${query}#room=${encodeURIComponent(id)}` : `${BASE}/rooms/${encodeURIComponent(id)}${query}`;
-
 /** On a site, the address of the page that makes such a room. @param {string|Record<string, any>} what
  * @param {string} [asked] where it is posted @returns {Promise<string>|null} */
 export const placeFor = (what, asked) =>

@@ -193,12 +193,6 @@ export class RoomPlayer extends StagePlayer {
     return this.hasOwnStory && !this.furthest ? this.prediction : null;
   }
 
-  /** The first sentence outlasts its beat, until the second one begins. */
-  get isAtFirstSentence() {
-    const {service} = this.ctx.lens;
-    return !this.index || super.narrationOf(service) === this.state.beats[0].narrations?.[service];
-  }
-
   /** While the page's policy holds the story, no later beat is shown or sent. @param {import('./machine.js').Input} input */
   send(input) {
     const goesOn = ['next', 'step', 'skip'].includes(input.type) || (input.type === 'resume' && this.hasMoved);

@@ -60,9 +60,6 @@ export async function sourceOnScreen(ctx) {
   return experimentSource(ctx, experiment);
 }
 
-/** The address of the experiment on screen. @param {Ctx} ctx */
-export const experimentLink = async ctx => (await experimentSource(ctx, experimentOnScreen(ctx))).link();
-
 /** @param {Ctx} ctx @param {Experiment} done @returns {Promise<Source>} */
 async function experimentSource(ctx, done) {
   const {i18n, linked} = ctx;
