@@ -1,4 +1,4 @@
-/** The shapes of the marks in zab-cards.js. They stand here, and not in figure/board, so that only ZAB's pages load them. */
+/** The shapes of the marks in cards.js. They stand here, and not in figure/board, so that only ZAB's pages load them. */
 
 import {textWidth} from '../../core/widths.js';
 
