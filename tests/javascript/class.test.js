@@ -53,7 +53,7 @@ test('a challenge is judged on this device only once its own cluster is shown', 
   };
   const store = {room: {id: 'class'}};
   const trial = new Trial(
-    {ctx: {store}, follower: {isAlone: true, device: {tried}}, model: {screen: {lesson: 'raft'}}},
+    {ctx: {store}, follower: {isAlone: true, device: {tried}}, model: {everybody: {}, screen: {}}},
     'c',
   );
   lend(/** @type {any} */ ({has: url => url === '/rooms/own'}));

@@ -24,7 +24,7 @@ export class AddToPlan {
     if (!record) return nothing;
     const {t} = desk.ctx.i18n;
     if (record === this.added)
-      return html`<p class="k-row k-added"><span data-announce>${t('class.keep.done')}</span>
+      return html`<p class="k-row"><span data-announce>${t('class.keep.done')}</span>
         <a href="${BASE}/plan#${ownPlan}" target="_blank">${t('class.keep.edit')}</a></p>`;
     const add = () => this.view.once(() => desk.reportErrors(this.add(record)));
     return html`<p class="k-row">${this.view.button('class.keep', add)}</p>`;

@@ -66,8 +66,8 @@ const helpForPhones = view => phoneHelp(view.desk, join => showNewAddress(view, 
 /** Who can reach this server. @param {Desk} desk */
 function reach({ctx, join}) {
   const {t} = ctx.i18n;
-  if (!isPrivate(join)) return html`<p class="k-reach">${t('class.at.public')}</p>`;
-  return html`<p class="k-reach">${t(isLocal(join) ? 'class.at.local' : 'class.at.network')}</p>
+  if (!isPrivate(join)) return html`<p>${t('class.at.public')}</p>`;
+  return html`<p>${t(isLocal(join) ? 'class.at.local' : 'class.at.network')}</p>
     <p class="k-note">${t('class.at.remote')} <a href=${`${BASE}/manual/deployment`} target="_blank" rel="noopener">${t('class.at.remote.help')}</a></p>`;
 }
 

@@ -15,6 +15,12 @@ import {fresh} from './part.js';
 const KINDS = ['slide', 'question', 'break', 'experiment', 'explore', 'voices', 'practice', 'build', 'scenario'];
 const RESULTS_PER_PAGE = 24;
 
+/** @param {{name: string, own?: boolean}} lesson */
+function stillAddress({name, own}) {
+  const address = `/api/lessons/${name}/stills#`;
+  return own ? address : `lessons#${name}`;
+}
+
 /** @returns {Promise<Offer[]>} */
 async function loadOffers() {
   const [lessons, scenarios] = await Promise.all([fetchJson('/api/lessons'), fetchJson('/api/scenarios')]);
@@ -23,7 +29,7 @@ async function loadOffers() {
     ...[...brought, ...lessons].map(it => ({
       ...it,
       kind: 'lesson',
-      still: it.own ? `/api/lessons/${it.name}/stills#` : `lessons#${it.name}`,
+      still: stillAddress(it),
     })),
     ...scenarios.map((/** @type {any} */ it) => ({
       ...it,
