@@ -41,11 +41,11 @@ function narrowed(board) {
 const LONG_TITLE_EM = 5.8;
 
 /** In place of a card: its title, and a line in each row that is empty. @param {Board} board @param {Grid} grid @returns {Shape} */
-function briefFrame({title = '', kind}, {disc, r, top, type, rows, card, columns, notes}) {
+function briefFrame({title = '', kind}, {disc, r, top, type, rows, card, columns, folds, notes}) {
   const end = notes.room ? notes.x - 0.5 * type : card.right;
-  const lines = rows.filter(
-    ({row}) => kind !== 'lanes' && kind !== 'replicas' && !columns.some(at => row.cells[at.column.key]) && !row.earlier,
-  );
+  const isFilled = (/** @type {Grid['rows'][0]} */ {row}) =>
+    row.earlier || (columns.length ? columns.some(at => row.cells[at.column.key]) : folds[0]?.counts[row.id]);
+  const lines = kind === 'lanes' || kind === 'replicas' ? [] : rows.filter(one => !isFilled(one));
   const room = 2 * r + 1.2 * type;
   const place =
     textWidth(title, type) <= room ? {x: disc, room} : {x: card.left, room: LONG_TITLE_EM * type, anchor: 'start'};

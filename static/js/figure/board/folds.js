@@ -11,12 +11,14 @@ import {textWidth} from '../../core/widths.js';
  * @typedef {{counts: Record<string, number>, last?: string, x: number, width: number}} Fold */
 
 const PADDING_EM = 0.9;
+/** A narrower cell has no room for any of its value. */
+const LEAST_CELL_EM = 3;
 
 /** @param {number} count */
 const foldWords = count => `+${count}`;
 
 /** The columns that fit into `room` with the folds between them, from left to right. At least one column is shown,
- * and all that are needed: those then get narrower.
+ * and all that are needed: those then get narrower. Only a log that has no room for one entry is folded whole.
  * @param {Board} board @param {Placed[]} all @param {number} room @param {number} type @returns {(Placed|Fold)[]} */
 export function foldedColumns(board, all, room, type) {
   const widthOf = (/** @type {Placed[]} */ shown) =>
@@ -27,6 +29,8 @@ export function foldedColumns(board, all, room, type) {
   while (count > least && widthOf(ranked.slice(0, count)) > room + 0.01) count--;
   const shown = ranked.slice(0, count);
   const excess = count > least ? 0 : Math.max(0, widthOf(shown) - room) / count;
+  const isBlank = count === 1 && excess > 0 && shown[0].width - excess < LEAST_CELL_EM * type;
+  if (isBlank && board.kind === 'logs') return withFolds(board, all, [], type);
   for (const one of excess ? shown : []) one.width = Math.max(2 * type, one.width - excess);
   return withFolds(board, all, shown, type);
 }

@@ -79,10 +79,11 @@ function namedGrid(board, area, type) {
   const usual = fittedGrid(board, area, type, {hasBareHeads, isTight: true});
   const missing = (/** @type {typeof usual} */ {columns}) =>
     board.columns.filter(one => one.named && !columns.some(({column}) => column === one)).length;
-  const isCut = usual.folds.length > 0 && usual.columns.length === 1;
+  const isCut = usual.folds.length > 0 && usual.columns.length <= 1;
   if (board.kind !== 'logs' || !(missing(usual) || isCut)) return usual;
   const bare = fittedGrid(board, area, type, {hasBareHeads: true, isTight: true});
-  return missing(bare) < missing(usual) || bare.columns[0].width > usual.columns[0].width + 1 ? bare : usual;
+  const [width, usualWidth] = [bare, usual].map(({columns}) => columns[0]?.width ?? 0);
+  return missing(bare) < missing(usual) || width > usualWidth + 1 ? bare : usual;
 }
 
 /** @param {Board} board @param {Area} area @param {number} type

@@ -3,6 +3,7 @@
 /**
  * @typedef {object} Needs
  * @property {boolean} isHigher whether a brief board wants one more row, for coins or a second title
+ * @property {boolean} [isWide] whether a brief board wants room for a margin beside its columns
  * @property {boolean} showsAnswers whether it shows who has answered, so that the ring needs no slots
  * @property {boolean} hasButtons whether its rows must be high enough for a finger
  * @property {boolean} [hasCoins] whether it has coins, which stay under a ring that is alone
@@ -15,6 +16,7 @@ export function needsOf(board) {
   const showsAnswers = Boolean(money?.hasTrays) || kind === 'ballots';
   return {
     isHigher: showsAnswers || Boolean(reach),
+    isWide: board?.isWide,
     showsAnswers,
     hasButtons: kind === 'replicas',
     hasCoins: money?.hasTrays,

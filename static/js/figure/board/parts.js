@@ -32,7 +32,7 @@ const BRIEF_EM = 23,
   BRIEF_BESIDE_EM = 44,
   BRIEF_FRAME_EM = 3.65;
 const BRIEF_RING_SHARE = 0.6;
-/** The least width of a higher one: the titles of three rounds, or of three ballots, fit. */
+/** The least width of a higher one: the titles of three rounds, or of three ballots, fit. So does an entry beside a margin. */
 const WIDE_BRIEF_EM = 29;
 /** The least widths on a phone held sideways. */
 const SIDEWAYS_BOARD_EM = 22,
@@ -72,13 +72,14 @@ export function divide(room, rows, part, hasButtons = false, isSlim = false) {
 
 /** In the quiet view a board has no strip of phases, so its area begins that much higher than what is drawn. A brief one
  * leaves most of the stage to the ring, which stays if both do not fit.
- * A board that asks for one more row gets it, if ring and board still fit then.
+ * A board that asks for one more row gets it, if ring and board still fit then. A wide one gets what the ring can spare.
  * @param {Room} room @param {number} rows @param {string} part @param {Needs|null} needs @returns {Parts} */
 export function divideQuiet(room, rows, part, needs) {
   if (!rows) return divide(room, rows, part);
   const higher = needs?.isHigher ? divideBrief(room, rows + 1, part, WIDE_BRIEF_EM) : undefined;
   if (higher?.ring && higher.board) return {...higher, ring: {...higher.ring, isCounted: needs?.showsAnswers}};
-  return divideBrief(room, rows, part, BRIEF_EM);
+  const spareEm = Math.max(0, room.w / room.type - BRIEF_BESIDE_EM);
+  return divideBrief(room, rows, part, needs?.isWide ? Math.min(WIDE_BRIEF_EM, BRIEF_EM + spareEm) : BRIEF_EM);
 }
 
 /** @param {Room} room @param {number} rows @param {string} part @param {number} widthEm the board's least, beside the ring

@@ -22,11 +22,12 @@ export const cardOf = ({peerEpoch, zxid, leader}) => [String(peerEpoch), zxidTex
 export function withCards(board, moment) {
   const {t} = moment.i18n;
   const marks = board.rows.map(({id}) => markOf(moment, id));
-  if (!marks.some(Boolean)) return board;
+  if (!marks.some(Boolean)) return {...board, isWide: true};
   const isVoting = marks.some(mark => mark?.kind === 'card');
   const titles = (isVoting ? FIELDS : PHASES).map(name => t(`board.zab.card.${name}`));
   return {
     ...board,
+    isWide: true,
     rows: board.rows.map((row, i) => ({...row, mark: marks[i]})),
     margin: {titles, foot: isVoting ? t('board.zab.card.votes') : '', em: marginEm(marks), draw: cardShapes},
   };

@@ -104,6 +104,7 @@
  * @property {boolean} [hasSideNotes] in a lesson, its columns matter more than notes of which the step does not speak
  * @property {boolean} [areNotesNamed] set by the figure in a lesson: whether the step speaks of the notes
  * @property {number} [notesEm] their width, in place of the usual one
+ * @property {boolean} [isWide] it has a margin at times. It always asks for that width, so that the ring does not jump
  * @property {boolean} [isSqueezed] its columns share the room equally, and get narrow before any gives way
  * @property {number} [leastEm] how narrow they get, in place of the usual width
  * @property {{after: string, text: string, state?: string}} [line] drawn behind the column with this key: what is committed
