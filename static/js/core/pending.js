@@ -1,6 +1,6 @@
 /** What the picture shows of commands that are only arranged, or not answered yet. On the static site, that may take seconds. */
 
-/** @import {Ctx, NetworkState, View} from '../types.js' */
+/** @import {Ctx, Message, NetworkState, View} from '../types.js' */
 
 /** `crash n1 before save` only sets a trap, so a verb counts with no words after its node. */
 const NODE_COMMAND = /^(?:(?:crash|restart|pause|resume) \S+$|request )/;
@@ -13,6 +13,17 @@ const commandsOf = playhead => [...markedCommands(playhead), ...(playhead?.pendi
 
 /** What is arranged for a message or for a node's timer, or ''. @param {Pick<Ctx, 'playhead'>} ctx @param {number|string} id */
 export const markOf = ({playhead}, id) => playhead?.arrangement?.find(({target}) => target === String(id))?.kind ?? '';
+
+/** Whether a command loses a message, by its id or by its type and way. @param {string} text @param {Message} m */
+function loses(text, m) {
+  const [, id, ...named] = /^drop (?:#(\d+)|(\S+) (\S+) -> (\S+)(?: on (\S+))?)/.exec(text) ?? [];
+  if (id || !named.length) return Number(id) === m.id;
+  return [m.type, m.src, m.dst, m.service].every((own, i) => [own, '*', undefined].includes(named[i]));
+}
+
+/** A button's mark has no target, but its commands may lose the message. @param {Pick<Ctx, 'playhead'>} ctx @param {Message} m */
+export const markOfMessage = (ctx, m) =>
+  markOf(ctx, m.id) || (markedCommands(ctx.playhead).some(text => loses(text, m)) ? 'drop' : '');
 
 /** @param {string[]} commands @param {string} id */
 const lastVerb = (commands, id) =>

@@ -8,7 +8,7 @@
 
 import {MAX_FRAME_MS} from '../../core/frame-timing.js';
 import {leaders} from '../../core/leaders.js';
-import {markOf} from '../../core/pending.js';
+import {markOfMessage} from '../../core/pending.js';
 import {share} from '../../core/reduce.js';
 import {quietColour} from './cargo.js';
 import {crossPlace, saidBy, toldOfLosses, withoutLostCopies} from './said.js';
@@ -273,7 +273,7 @@ export class Messages {
     for (const m of shown.view ? flyingMessages(this.ctx, shown.view) : []) {
       const figure = this.figureOf(m);
       if (!figure || this.box?.own?.isSpent(m)) continue;
-      const mark = markOf(this.ctx, m.id);
+      const mark = markOfMessage(this.ctx, m);
       Object.assign(figure, {pill: undefined, mark, doomed: mark === 'drop', isOrphan: isOrphan(this.ctx, shown, m)});
       this.move(figure, shown.time, 0);
       figures.push(figure);

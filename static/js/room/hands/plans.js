@@ -10,6 +10,8 @@ import {questionOfMarks} from '../../figure/story/question.js';
 /** @import {Stages} from '../../figure/stages.js' */
 
 const OF_NETWORK = ['partition', 'cut', 'mend', 'heal'];
+/** Between a disc and a label beside it, as in hands.css. */
+const LABEL_GAP_PX = 10;
 
 /** @param {string[]} commands */
 const networkVerbs = commands => OF_NETWORK.filter(verb => commands.some(it => it.split(' ')[0] === verb));
@@ -23,6 +25,16 @@ function placeOf(figure) {
     isLeft: 2 * boxes.filter(it => it.left > left + width / 2).length >= boxes.length,
     isLow: boxes.every(it => it.top < bottom),
   };
+}
+
+/** A label that has no room beside its disc stands under it, and stays within the frame.
+ * @param {HTMLElement} outline @param {{left: number, width: number}} disc @param {number} frameWidth */
+function keepLabelInside(outline, {left, width}, frameWidth) {
+  const label = /** @type {HTMLElement} */ (outline.firstChild);
+  const [half, middle] = [label.offsetWidth / 2, left + width / 2];
+  const room = outline.classList.contains('is-left') ? left : frameWidth - left - width;
+  outline.classList.toggle('is-beside', room >= 2 * half + LABEL_GAP_PX);
+  label.style.marginLeft = `${Math.max(half, Math.min(middle, frameWidth - half)) - middle}px`;
 }
 
 class Plans {
@@ -100,6 +112,7 @@ class Plans {
       text(outline.firstChild, ctx.i18n.t(`hands.plan.${verb}`));
       const box = {left: left - frame.left, top: top - frame.top, width, height};
       for (const [name, px] of Object.entries(box)) outline.style.setProperty(name, `${px}px`);
+      keepLabelInside(outline, box, frame.width);
     }
     for (const disc of unused) {
       outlines.get(disc)?.remove();
