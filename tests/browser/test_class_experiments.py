@@ -25,12 +25,28 @@ ON_ONE_FOLLOWER = (
     "GTbAR2a2rWokLh3XYUDx1vsFTh3crl9pmWKAy4u7Xb8hBt_0IfEHDZ8wGgQ_tjw27JIhvQqe5gcz"
 )
 """In live Raft, x=8 reaches only n4, and the leader crashes."""
+BY_A_BUTTON = (
+    "522.lZG_TuNAEMZ7nmK1FGkmYndtxw4S114Lte1isdckYuPN2Q4IEFJERYHuGmhQgKuuoECpuD8KPAzCEV1e4cYLxR1SCnalndFv"
+    "vxl9mqG6v6faDl0JQ-74HRAQCAbCcSDAXIDveDGEgcvwAAOv63WYD9zjwveA2Rt4HT9wUEW1kSlJODFZRkxOCplVFN7TLyNTjAbI"
+    "K6V1w2W5S1pHETXDiK5HNCmUrFREIaJDWfUsW-uh1rQtTGUlLUxF92D789aGpTLRCENsM1TFoMTc4YjLpKcGysr3TaFTq-2nFsj8"
+    "wOT4dxwjy7TcaarEcasxeWjMrlLYCn0mhSx7JPcwTQszJJv4mFJqRKT9ieT8vwLSzwh2XiZ2PiJ2l4gpDjsUQP91SSFE-rYY8RY5"
+    "YwHzAvxoNipcHzfr2sjBjYHFMeQjrYHWP07m1xPyNJ683E3rh4vF7PJ1D-R19Kv8aXxVf7utT6cvj48kF4vZWf37_vnXeeO1vruY"
+    "T_4gep5dzsdf599_LmY3FNv_BQz"
+)
+"""In live ZooKeeper, one button has crashed the leader during a write that reaches only n2."""
 END = {"kind": "slide", "minutes": 1, "text": {"en": "The end"}}
 PASTE = """text => {
   const clipboardData = new DataTransfer();
   clipboardData.setData('text', text);
   document.body.dispatchEvent(new ClipboardEvent('paste', {clipboardData, bubbles: true}));
 }"""
+SAID_UNTIL = """last => {
+  const shown = [...document.querySelectorAll('.caption-words')].flatMap(it => it.innerText.trim() || []);
+  window.said = [...new Set([...(window.said ?? []), ...shown])];
+  return shown.some(it => it.startsWith(last)) && said;
+}"""
+LOST = f"""{PLAYHEAD}.views.find(it => it.view.parts).view.parts[0].stage.messages.figures
+  .filter(it => it.doomed).map(it => it.m.dst).sort()"""
 
 
 def caption(page):
@@ -303,3 +319,23 @@ def test_a_pasted_link_fills_the_empty_experiment_and_shows_its_key(open_page, s
     expect(page.locator(".fs-card[data-kind=experiment]")).to_have_count(1)
     expect(page.locator(".pl-ready p").first).to_contain_text("Will x=8 survive?")
     expect(page.locator(".pl-ready .right")).to_contain_text("timing decides")
+
+
+def test_the_wall_shows_a_buttons_marks_and_only_a_scenarios_own_sentences(open_page, served):
+    scenario = {"kind": "scenario", "minutes": 1, "scenario": "10-zab-one-by-one"}
+    held = on_plan(open_page, served, {"kind": "experiment", "minutes": 5, "moment": BY_A_BUTTON}, scenario)
+    lead, wall = held.lead, held.projector(script=QUIET)
+    wall.set_viewport_size({"width": 1280, "height": 720})
+    lead.set_viewport_size({"width": 1366, "height": 640})
+    lead.keyboard.press("PageDown")
+    go_to_screen(lead, "0/pose")
+    for page in (lead, wall):
+        expect(caption(page)).to_contain_text("reaches only n2")
+        expect(page.locator(".plan .plan-label")).to_be_in_viewport(ratio=1)
+    wall.wait_for_function(f"() => String({LOST}) === 'n1,n3,n4'")
+
+    go_to_screen(lead, "1/scenario")
+    expect(caption(wall)).to_contain_text("n1 is alone")
+    lead.keyboard.press("PageDown")
+    said = wall.wait_for_function(SAID_UNTIL, arg="n2 starts").json_value()
+    assert [it for it in said if not it.startswith(("n1 is alone", "n2 starts"))] == []

@@ -15,8 +15,10 @@ from app.sim.previews import MOST_PLAYED
 from app.sim.timeline import Timeline
 from app.teach.classes.plan import ScenarioPart
 from app.teach.classes.screen import Clip, Screen
-from app.teach.lecture.lesson_screens import MAX_STEP_SECONDS
 from app.teach.lecture.part_rooms import scenario_of
+
+MAX_PRESS_SECONDS = 3
+"""The longest that a class waits for the next sentence. A longer stretch of the run is played faster."""
 
 Stop = tuple[Moment, dict[str, str]]
 """A moment at which the picture rests, and its sentence by language."""
@@ -27,7 +29,7 @@ def scenario_screens(number: int, part: ScenarioPart, title: dict[str, str]) -> 
     `scenario`, which is the position that earlier releases stored."""
     speed, screens = scenario_of(part).config.speed, list[Screen]()
     for index, ((start, _), (end, words)) in enumerate(pairwise(_stops(part.scenario, part.toml))):
-        needed = (end.time - start.time) / 1e6 / MAX_STEP_SECONDS
+        needed = (end.time - start.time) / 1e6 / MAX_PRESS_SECONDS
         clip = Clip(start.time, end.time, max(speed, needed), start.seq, end.seq)
         name = str(index) if index else "scenario"
         screens.append(Screen(number, name, "sentence" if words else "scenario", words or title, clip=clip))

@@ -97,6 +97,12 @@ async def test_a_scenario_that_ends_with_a_command_plays_what_follows(world):
     assert last.clip.last_seq > before.clip.last_seq
 
 
+@held_on({"kind": "scenario", "scenario": "10-zab-one-by-one"})
+async def test_a_scenarios_next_sentence_comes_within_seconds(world):
+    clips = [it.clip for it in await walk(world, "next")]
+    assert max((it.end - it.start) / 1e6 / it.speed for it in clips) == pytest.approx(3)
+
+
 @held_on({"kind": "scenario", "toml": 'protocol = "raft"'}, {"kind": "break"})
 async def test_a_scenario_without_sentences_is_a_live_cluster_also_after_back(world):
     await world.press()

@@ -23,6 +23,7 @@ export function layoutOf(model, {showsOwnCluster, isExploring, isStoryUntold, ha
   const follows = !showsOwnCluster;
   const kind = detour || ended ? '' : screen.kind;
   const isPrepared = Boolean(question?.planned) && follows;
+  const isScenario = kind === 'sentence' && !screen.hasLesson && follows;
   const hasTask =
     kind === 'explore' || (screen.experiment && !ended) || (['challenge', 'solution'].includes(kind) && !plays);
   return {
@@ -34,7 +35,7 @@ export function layoutOf(model, {showsOwnCluster, isExploring, isStoryUntold, ha
     predicting: Boolean(question?.predicts),
     explaining: Boolean(question?.explained) && follows,
     'students-turn': kind === 'explore' && follows,
-    'scripted-run': isPrepared && Boolean(plan?.run) && hasScript,
+    'scripted-run': isScenario || (isPrepared && Boolean(plan?.run) && hasScript),
     'past-ending': Boolean(screen.experiment && screen.isBack && question?.predicts) && !hasStory && follows,
     untold: isStoryUntold,
     asking: Boolean(question) || (role === 'projector' && Boolean(hasTask || shared || teams || ballots.length)),
