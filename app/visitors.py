@@ -74,13 +74,15 @@ def _answers_to(host: str, settings: Settings, connection: HTTPConnection) -> bo
     """Return whether a request may call this server by that name.
 
     A foreign page can point its own name at 127.0.0.1 (DNS rebinding), so a server that listens only there
-    refuses unknown names. A server that other computers reach cannot know what they call it.
+    refuses unknown names. A server that other computers reach cannot know what they call it. Browsers always
+    send a name, and a proxy's health check may send none.
     """
     public = (urlsplit(url).hostname for url in (settings.public_url, *settings.allowed_origins) if url)
     if _is_local_name(host) or host in map(str.lower, settings.allowed_hosts) or host in public:
         return True
     arrived_at, *_ = connection.scope.get("server") or ("",)
-    return not settings.allowed_hosts and not (_is_local_name(settings.host) and is_loopback(arrived_at))
+    is_only_local = _is_local_name(settings.host) and is_loopback(arrived_at)
+    return not settings.allowed_hosts and not (host and is_only_local)
 
 
 def _is_local_name(host: str) -> bool:

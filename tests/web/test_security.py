@@ -88,6 +88,7 @@ def test_a_server_on_loopback_answers_only_to_this_machines_names():
     with serving(live=False) as served:
         assert statuses(served, "localhost:1", "a.localhost", "127.0.0.2", "[::1]:8000") == {200}
         assert statuses(served, "school.example", "localhost.example", "127.0.0.1.example") == {421}
+        assert served.http.get("/readyz", headers={"Host": ""}).status_code == 200  # a proxy's health check
         refusal = served.http.post("/api/classes", json={"fresh": True}, headers={"Host": "school.example"})
         assert "QUORUMSCOPE_ALLOWED_HOSTS" in refusal.json()["message"]
     with serving(live=False, public_url="https://School.example") as served:
