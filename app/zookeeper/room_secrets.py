@@ -7,6 +7,7 @@ and the data of znodes that not everybody may read. `RealRequests` seals what re
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
@@ -17,10 +18,14 @@ from app.zookeeper.sealing import Sealer, is_sealed_id, sealed_id, without_seque
 from app.zookeeper.vault import Vault, new_salt
 from protocols.zookeeper.acl import is_protected
 from protocols.zookeeper.prepare import DEFAULTS
-from protocols.zookeeper.sealed import is_sealed
+from protocols.zookeeper.sealed import SEALED_SCHEME, is_sealed
+from protocols.zookeeper.shell import COMMANDS, corrected
+from protocols.zookeeper.shell import parse as shell
 from protocols.zookeeper.tree import Tree
 
 MAX_PENDING = 10_000
+WORD = re.compile(r"""(?<![^\s"'])(?!-[a-zA-Z]\b)[^\s"']+""")
+"""A word of a shell's line, without its quotes, unless it is an option."""
 
 
 @dataclass
@@ -52,6 +57,12 @@ class Secrets:
     def knows(self, id: str) -> bool:
         """Return whether a real client has used this id, which may be sealed or not."""
         return id in self.ids or sealed_id(self.vault, id) in self.ids
+
+    def has_user_of(self, id: str) -> bool:
+        """Return whether a real client has used this id's user, unless the id is a superuser's."""
+        user = id.partition(":")[0]
+        is_super = id in (self.super_id, DEFAULTS.super_digest)
+        return not is_super and any(it.startswith(f"{user}:") for it in self.ids)
 
     def sealed_if_known(self, id: str) -> str:
         sealed = sealed_id(self.vault, id)
@@ -100,6 +111,16 @@ class RealRequests(Sealer):
         return data if is_open else self._secrets.vault.seal(data, new_salt())
 
 
+def _is_mistyped(line: str) -> bool:
+    """Return whether the shell cannot read a line, or it is a login with a scheme that does not exist."""
+    try:
+        name, *rest = shell.words(line) or ("help",)
+        arguments = shell.parse(name, COMMANDS[name].syntax, tuple(rest)).words
+    except (shell.Refused, KeyError):
+        return True
+    return name == "addauth" and arguments[0] not in ("digest", SEALED_SCHEME)
+
+
 class TypedCommands(Sealer):
     """Seals what a driver's command repeats of real clients' secrets. It gives the same text each time, by
     which a room recognises a command that is sent again."""
@@ -109,7 +130,34 @@ class TypedCommands(Sealer):
         self._protected: set[str] = set()
 
     def identity(self, id: str) -> str:
+        """Also seal another password of a real client's user, which may be one letter from the right one."""
+        if self._secrets.has_user_of(id) and not is_sealed_id(id) and not self._is_in_an_acl(id):
+            return sealed_id(self._secrets.vault, id)
         return self._secrets.sealed_if_known(id)
+
+    def line(self, line: str) -> str:
+        """Also mask what a mistyped line has from its first secret on. Its options and quotes stay, so the
+        shell still refuses it."""
+        line = super().line(line)
+        if not _is_mistyped(text := corrected(line)[0]):
+            return line
+        before = ""
+        for word in WORD.finditer(text):
+            if self._is_secret(before, word[0]):
+                return text[: word.start()] + WORD.sub("...", text[word.start() :])
+            before = word[0]
+        return line
+
+    def _is_secret(self, before: str, word: str) -> bool:
+        """Return whether a word is a real user's credential, or the data of the protected znode before it."""
+        data = word.encode(errors="replace")
+        if before.startswith("/") and self.data(before, data) != data:
+            return True
+        return ":" in word and self._secrets.has_user_of(word.removeprefix("digest:"))
+
+    def _is_in_an_acl(self, id: str) -> bool:
+        nodes = (node for tree in trees_of(self._room.tree.current) for _, node in tree.walk())
+        return any(it.id == id for node in nodes for it in node.acl)
 
     def note_acl(self, path: str, protects: bool) -> None:
         """Note it, because the explorer's copy, rename and import can take a secret to a new path."""

@@ -195,7 +195,9 @@ class Sealer:
                 if sealed_acl != acl:
                     self.note_acl(path, not re.search(r"world:anyone:[a-z]*r", acl))
                 return path, self._shell_data(path, data), sealed_acl
-            case "create" | "set", (path, data, *rest):
+            case "set", (path, *words):  # it ignores all but the first, if their quotes are missing
+                return path, *(self._shell_data(path, it) for it in words)
+            case "create", (path, data, *rest):
                 return path, self._shell_data(path, data), *rest
         return arguments
 

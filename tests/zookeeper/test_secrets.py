@@ -206,6 +206,21 @@ def test_a_driver_shares_a_password_with_a_real_client(room: Live, first: str) -
     assert leaks(room) == []
 
 
+def test_a_slip_in_the_shell_shows_no_secret_and_changes_nothing(room: Live) -> None:
+    zk = room.client(auth_data=LOGIN)
+    zk.create("/s", DATA, acl=HERS)
+    login, data = f"alice:{PASSWORD}", DATA.decode()
+    lines = [f"addauth digest {login}", f"addauth {login}", f"sett /s {data}", f'set /s "{data}']
+    lines += [f"set /s {data} {data}", f"addauth digest {login}x", f"addauth digets {login}"]
+    with room.served.enter(token=LIVE_TOKEN) as driver:
+        driver.ask("command", text="join z1 on zookeeper")
+        for line in lines:
+            driver.ask("command", text=f"tell z1 zk-typed '{line}'", answer=True)
+        eventually(lambda: any("addauth digets ..." in it for it in output(room, "z1")))
+    assert leaks(room) == []
+    assert zk.get("/s")[0] == DATA
+
+
 @pytest.mark.parametrize("is_forgotten", [False, True], ids=["journal", "keyframe"])
 def test_a_room_stored_without_sealing_opens_whole_and_sealed(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, is_forgotten: bool
