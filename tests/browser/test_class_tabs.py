@@ -4,6 +4,7 @@ from playwright.sync_api import expect
 
 from app.texts import full_catalogue
 from tests.browser.held import CRASHED, on_plan
+from tests.browser.test_class_endings import LINKS
 
 SLIDE = {"kind": "slide", "minutes": 5, "text": {"en": "# Why agree?"}}
 VOTE = {"kind": "question", "minutes": 5, "ask": "choices", "text": {"en": "Who decides?"}}
@@ -49,6 +50,24 @@ def test_a_tab_leads_to_the_live_cluster_and_the_clicker_back_to_the_vote(open_p
     expect(wall.locator('[data-node="n2"]').first).not_to_have_class(CRASHED)
     lead.keyboard.press("PageDown")
     expect(wall.get_by_text("Who decides?")).to_be_visible()
+
+
+def test_a_slide_has_tabs_after_an_experiment_and_the_clicker_works_in_the_shell(open_page, served):
+    held = on_plan(
+        open_page,
+        served,
+        {"kind": "experiment", "minutes": 5, "moment": LINKS["raft: the other ending"]},
+        SLIDE,
+    )
+    lead = held.lead
+    held.begin()
+    lead.get_by_role("button", name="Next part").last.click()
+    expect(lead.locator("body.no-cluster")).to_be_visible()
+    tab(lead, "Znodes").click()
+    lead.locator("[data-opens=shell]").click()
+    lead.locator("#z-line").fill("ls /")
+    lead.keyboard.press("PageDown")
+    expect(lead.locator("body.no-cluster")).to_be_visible()
 
 
 def test_a_link_of_the_header_opens_beside_the_class(open_page, served):

@@ -18,6 +18,10 @@ const BLANKING = ['.', 'b'];
 
 /** @typedef {{way?: 'next'|'back', isBlank?: boolean, hasDesk?: boolean, seeksDesk?: boolean}} Signal */
 
+/** A field of one line, such as ZooKeeper's shell, has no use for Page Up and Page Down. @param {KeyboardEvent} e */
+const isPagingInLine = ({key, target, ctrlKey, metaKey}) =>
+  key.startsWith('Page') && !ctrlKey && !metaKey && target instanceof HTMLInputElement && !target.closest('dialog');
+
 class Clicker {
   isBlank = false;
 
@@ -37,7 +41,7 @@ class Clicker {
     const way = (isSlide ? SLIDE_MOVES : MOVES)[keyOf(e)];
     const isPrepared = Boolean(plan) && !detour; // elsewhere, these keys are the room's
     const blanks = BLANKING.includes(keyOf(e)) && (isSlide || isPrepared || this.isBlank);
-    if (!(way || blanks) || !isShortcut(e)) return;
+    if (!(way || blanks) || !(isShortcut(e) || isPagingInLine(e))) return;
     e.preventDefault();
     if (e.repeat) return;
     if (blanks || this.isBlank) this.blank(!this.isBlank);
