@@ -132,7 +132,8 @@ export function roomSource(ctx, {seq, time} = ctx.playhead.meant) {
       };
     },
     files: [
-      {key: 'trace', href: `${base}/trace.json`, name: `quorumscope-${name}.json`},
+      // A trace is a whole run, and a long run's beginning is not kept.
+      ...(store.oldest > 1 ? [] : [{key: 'trace', href: `${base}/trace.json`, name: `quorumscope-${name}.json`}]),
       {
         key: 'svg',
         href: `${base}/spacetime.svg?from=${Math.max(0, Math.round(time) - 2_000_000)}&to=${Math.round(time)}&lang=${i18n.lang()}`,
