@@ -78,6 +78,15 @@ def expect_both_games(page: Page, address: str) -> None:
     expect(page.locator(AT_RULE_7)).to_be_visible()
 
 
+def test_the_front_page_continues_no_lesson_that_was_never_opened(
+    open_page: OpenPage, served: Served
+) -> None:
+    page = open_page("/lessons/pigeons#read", ready=False)
+    page.wait_for_function("() => JSON.stringify(localStorage).includes('pigeons')")
+    page.goto(served.address + "/")
+    expect(page.locator(".h-returning a:visible")).to_have_attribute("href", "/lessons")
+
+
 def test_a_file_brings_both_games_to_a_second_browser_and_forget_it_erases_them(
     open_page: OpenPage, served: Served
 ) -> None:

@@ -35,11 +35,16 @@ function classCard(joined, i18n) {
   return card(joined.url, name, text);
 }
 
+/** Whether the learner is in the middle of another lesson. @param {string} lesson */
+const isElsewhere = lesson =>
+  progress.names('lesson').some(it => it !== lesson && progress.of('lesson', it).at && !progress.of('lesson', it).done);
+
 /** For a learner who is on no path, it leads to the contents. @param {Paths} paths @param {I18n} i18n */
 function lessonCard(paths, i18n) {
   const place = currentPlace(paths);
   const title = i18n.t('returning.continue');
-  if (place?.next && place.isBegun) return card(place.href, title, place.next.title[i18n.lang()]);
+  if (place?.next && place.isBegun && (place.isLatest || !isElsewhere(place.next.lesson)))
+    return card(place.href, title, place.next.title[i18n.lang()]);
   return card(`${BASE}/lessons`, title, i18n.t('returning.lessons'));
 }
 
