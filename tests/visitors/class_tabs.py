@@ -56,7 +56,8 @@ class ClassServer(Server):
         )
         self.session = Session(opened, self, self.room)
         self.session.restore(StoredClass(opened, 0, [unpack(it) for it in self._facts]))
-        self.conductor = Conductor(self.session, None, None, SHELF, "en")
+        hub = SimpleNamespace(find=lambda _: asyncio.sleep(0, self.room))
+        self.conductor = Conductor(self.session, None, hub, SHELF, "en")
         self.run(self.conductor.lecture())
 
 

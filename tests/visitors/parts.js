@@ -39,7 +39,7 @@ function opening() {
   /** @type {string[]} */ const opened = [];
   const set = (name, on = !layers.has(name)) => (on ? layers.add(name) : layers.delete(name));
   const sheets = new Proxy({}, {get: (_, name) => () => void opened.push(String(name))});
-  return {opened, layers: Object.assign(layers, {set, toggle: set, lend: set, accompany() {}}), dialogs: sheets, page: {__proto__: sheets, isMoving: false, deviceRoom: ''}};
+  return {opened, layers: Object.assign(layers, {set, toggle: set, lend: set, accompany() {}, mayResetClass: () => false}), dialogs: sheets, page: {__proto__: sheets, isMoving: false, deviceRoom: ''}};
 }
 
 /** Whatever waits for an answer that has come has gone on. */

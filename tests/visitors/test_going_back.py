@@ -86,8 +86,8 @@ def test_a_fresh_cluster_is_undone_with_the_actions_before_it(browser, place, co
     it.do(("node.click", "n2"))
     for _ in range(2 if control == "branch.startOver" else 1):
         it.begin((control, None))
-    assert crashed(it) == []
-    for _ in range(2 if control == "branch.startOver" else 1):
+    assert crashed(it) == ([] if control == "branch.startOver" else ["n2"])  # a comparison repeats the crash
+    for _ in range(2):
         it.begin(("hands.undo", None))
     assert (crashed(it), browser.draw(ask="tab")) == (["n2"], ["2pc"])
     it.begin(("hands.undo", None))

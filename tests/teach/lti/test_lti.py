@@ -90,7 +90,7 @@ def test_a_teacher_opens_a_class_and_a_student_finds_it(served: Served, platform
     phone.enter()
     with phone.talk(id, "student") as talk:
         assert talk.hear("you")["number"] == 1, "the same seat, from another browser"
-        assert talk.seen[0]["seats"] == 1
+        assert [it["seats"] for it in talk.seen if "seats" in it][-1] == 1
 
 
 def test_names_come_from_the_course_where_the_teacher_says_so(served: Served, platform: Platform) -> None:
