@@ -17,7 +17,7 @@ from app.zookeeper.vault import Vault
 from protocols.zookeeper.messages import Reply
 
 RESEALING_SHARE = 0.2
-"""At most so much of the time is spent on sealing the past, for a client that sets many ACLs."""
+"""The largest share of the time that is spent on sealing the past, for a client that sets many ACLs."""
 
 
 class Guard:

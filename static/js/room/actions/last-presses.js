@@ -17,7 +17,7 @@ import {buttonOf} from './action-log.js';
 /** Faults that mean the same to every protocol. The group is the machine, if a fault has one. */
 const MACHINE_OR_NETWORK = /^(?:(?:crash|pause) (\S+)$|(?:partition|cut) )/;
 const LOSS = /^drop #(\d+)$/;
-/** Only so many actions are looked at, because their events may have to be fetched. */
+/** The number of actions that are looked at. It is small, because their events may have to be fetched. */
 const MAX_ACTIONS = 12;
 
 /** The presses that work on a fresh cluster, so no repair and no retry. A request during a fault comes with what has caused

@@ -22,7 +22,7 @@ const EMPTY = JSON.stringify({op: 'multi', operations: []}).length;
 const LONGEST_FILE = 50_000_000;
 const LONGEST_TTL = 2 ** 40 - 1;
 
-/** A form stays open so long for its answer. Then it makes way for the picture, and returns if its request fails. */
+/** The time for which a form waits for its answer. Then it makes way for the picture, and returns if its request fails. */
 const ANSWER_WAIT_MS = 1500;
 /** The forms in which nothing is typed. Their failure is told in the panel. */
 const WITHOUT_INPUT = ['delete', 'deleteall', 'watch'];
