@@ -135,7 +135,7 @@ def verdict_lines(f: dict[str, Any]) -> list[str]:
 
 
 def _percent(probability: float, digits: int = 6) -> str:
-    """Return a percentage with that number of digits, or more near 100 %. Only a certainty is 0 % or 100 %."""
+    """Return a percentage with `digits` digits, or more near 100 %. Only a certainty is 0 % or 100 %."""
     if probability in (0, 1):
         return f"{100 * probability:g} %"
     if probability < 1e-300:
