@@ -22,8 +22,9 @@ from app.teach.classes.presses import (
 )
 from app.teach.classes.questions import planned_question
 from app.teach.classes.screen import Screen
-from app.teach.classes.slides import view_of_slide
+from app.teach.classes.slides import view_of_slide, words_of_slide
 from app.teach.classes.state import ClassState
+from app.texts import LANGS
 
 LABELS = {
     "explanation": "class.step.explain", "solution": "class.step.solution", "vote": "class.step.ask",
@@ -86,7 +87,7 @@ def view_for_desk(at: Position, now: int) -> dict[str, Any]:
         "hasNextPart": next_part(at) is not None,
         "step": {"at": steps.index(screen.step) + 1, "of": len(steps)} if screen.step else None,
         "title": screen.title,
-        "authorNotes": screen.author_notes,
+        "authorNotes": _author_notes(screen, state.parts, following),
         "note": _note(screen, state.parts),
         "explanation": next(reasons, {}),
         "working": time_left(at, now) if is_closed or state.warning == "working" else [],
@@ -132,6 +133,18 @@ def _preview_of(screen: Screen, parts: Sequence[AnyPart]) -> dict[str, Any]:
     """Return a card with what the desk needs to picture a screen that has no still."""
     has_cluster = bool(parts) and shows_cluster(parts[screen.part])
     return card_of(screen, parts) | {"scene": screen.content.get("scene"), "hasCluster": has_cluster}
+
+
+def _author_notes(screen: Screen, parts: Sequence[AnyPart], following: Screen | None) -> dict[str, str]:
+    """Return a screen's notes, and the text of the slides that the next press passes over. So the teacher
+    reads the ready evenings' corrections, which the class sees only if they are switched on."""
+    passed = parts[screen.part + 1 : following.part] if following else ()
+    slides = [it for it in passed if isinstance(it, SlidePart)]
+    notes = {
+        lang: [screen.author_notes.get(lang, ""), *(words_of_slide(it, lang) for it in slides)]
+        for lang in LANGS
+    }
+    return {lang: "\n".join(filter(None, texts)) for lang, texts in notes.items() if any(texts)}
 
 
 def _note(screen: Screen, parts: Sequence[AnyPart]) -> str:

@@ -7,6 +7,7 @@ from functools import lru_cache
 from typing import TYPE_CHECKING, Any
 
 from app.teach.classes.plan import SlidePart
+from app.texts import Lang
 
 if TYPE_CHECKING:
     from markdown_it.token import Token
@@ -74,6 +75,12 @@ def title_of_slide(slide: SlidePart) -> dict[str, str]:
         lang: " ".join(_plain_text(tree[0]).split())[:MAX_TITLE_CHARS] for lang, tree in trees.items() if tree
     }
     return titles or ({"en": slide.label[:MAX_TITLE_CHARS]} if slide.label else {})
+
+
+def words_of_slide(slide: SlidePart, lang: Lang) -> str:
+    """Return the slide's text without its markup, with a line for each block."""
+    text = slide.text.get(lang) or next(iter(slide.text.values()), "")
+    return "\n".join(_plain_text(node).strip() for node in parse_markdown(text))
 
 
 def view_of_slide(slide: SlidePart) -> dict[str, Any]:

@@ -93,14 +93,17 @@ async def _replay_for_student(
 
 @router.get("/classes/{id}/mine")
 async def mine(request: Request, session: AClass, student: AStudent) -> dict[str, Any]:
-    """For a student: gives what it has of the class afterwards, `{answers, lessons, until, experiments}`.
-    These are its last answer to each question, the class's lessons with their challenges and those it has
-    met, until when one that is met at home counts, and each experiment that the class has seen."""
+    """For a student: gives what it has of the class afterwards, `answers`, `lessons`, `until`, `experiments`
+    and `slides`. These are its last answer to each question, the class's lessons with their challenges and
+    those it has met, until when one that is met at home counts, each experiment that the class has seen, and
+    after its end the slides."""
     state, shelf = session.state, request.app.state.lessons
     lessons = await asyncio.to_thread(class_plan.homework, state, shelf, student)
     answers = await asyncio.to_thread(answers_of, state, student, lambda q: explanation_of(state, q, shelf))
     until = state.deadline_of(student)
-    return {"answers": answers, "lessons": lessons, "until": until, "experiments": experiments_of(state)}
+    slides = await asyncio.to_thread(class_plan.reached_slides, state) if state.ended else []
+    seen = {"experiments": experiments_of(state), "slides": slides}
+    return {"answers": answers, "lessons": lessons, "until": until} | seen
 
 
 @router.post("/classes/{id}/home")

@@ -175,6 +175,17 @@ def picture(plan: Plan, shelf: Shelf) -> str:
     return ""
 
 
+def reached_parts(state: ClassState) -> dict[int, AnyPart]:
+    """Return the parts up to the last one that the class came to, by number, without the hidden ones."""
+    progress = state.progress
+    reached = state.parts if state.alone else state.parts[: max([progress.at, *progress.rooms]) + 1]
+    return {number: part for number, part in enumerate(reached) if not part.hidden}
+
+
+def reached_slides(state: ClassState) -> list[dict[str, Any]]:
+    return [view_of_slide(it) for it in reached_parts(state).values() if isinstance(it, SlidePart)]
+
+
 def challenges(state: ClassState, shelf: Shelf) -> dict[str, list[str]]:
     """Return the challenges of each lesson of the class, by step."""
     found = {name: shelf.lesson(name).about.step for name in state.lessons}

@@ -12,9 +12,8 @@ from app.learn.web.shelf import AShelf
 from app.settings import Settings
 from app.sim.errors import Refused
 from app.storage.database import Database
-from app.teach.classes.plan import LessonPart, SlidePart
+from app.teach.classes.plan import LessonPart
 from app.teach.classes.registry import seat_cookie
-from app.teach.classes.slides import view_of_slide
 from app.teach.classes.state import ClassState, Question
 from app.teach.courses.agenda import agenda_of, calendar_of
 from app.teach.courses.course import Course, courses_with_ids
@@ -25,7 +24,7 @@ from app.teach.lecture.lesson_rooms import explanation_of
 from app.teach.lecture.part_rooms import brings_stage
 from app.teach.web.class_access import SomeClasses, delete_cookie, private_json
 from app.teach.web.class_lead_link import PrivateLink, with_qr_code
-from app.teach.web.class_plan import outline
+from app.teach.web.class_plan import outline, reached_parts, reached_slides
 from app.teach.web.course_access import (
     ACourse,
     ADatabase,
@@ -186,15 +185,12 @@ def _review(
     progress = state.progress
     if not state.parts:
         return {"slides": [], "runs": [{"title": title, "url": settings.address_of_room(progress.rooms[0])}]}
-    parts, lines = progress.plan.parts, outline(progress.plan, shelf)
-    reached = parts if state.alone else parts[: max([progress.at, *progress.rooms]) + 1]
-    shown = {number: part for number, part in enumerate(reached) if not part.hidden}
-    runs = []
-    for number, part in shown.items():
+    lines, runs = outline(progress.plan, shelf), []
+    for number, part in reached_parts(state).items():
         if isinstance(part, LessonPart):
             url = f"{base}/lessons/{part.lesson}" + f"#{part.first}" * bool(part.first)
             runs.append({"title": lines[number]["title"], "url": url})
         elif number in progress.rooms and brings_stage(part):
             url = settings.address_of_room(progress.rooms[number])
             runs.append({"title": lines[number]["title"] or title, "url": url})
-    return {"slides": [view_of_slide(it) for it in shown.values() if isinstance(it, SlidePart)], "runs": runs}
+    return {"slides": reached_slides(state), "runs": runs}

@@ -1,4 +1,4 @@
-/** A student's page when the class is over: the experiments, its answers, the lessons, and the challenges to finish at home. */
+/** A student's page when the class is over: the slides, the experiments, its answers, the lessons, and the challenges to finish at home. */
 
 import {BASE} from '../../core/base.js';
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
@@ -6,6 +6,7 @@ import {fetchJson} from '../../core/api.js';
 import {openHomework} from '../../learn/lesson/source.js';
 import {deadlineText} from '../../core/dates.js';
 import {inLanguage} from './agenda.js';
+import {slideContent} from './board.js';
 import {inOwnLanguage, inWords} from './model.js';
 import {SeatLink} from './seatlink.js';
 
@@ -17,7 +18,8 @@ export class Home {
   constructor(desk, id) {
     this.desk = desk;
     this.id = id;
-    /** @type {{answers: any[], lessons: any[], until: number, experiments: Watched[]}|null} */ this.mine = null;
+    /** @type {{answers: any[], lessons: any[], until: number, experiments: Watched[], slides: any[]}|null} */ this.mine =
+      null;
     this.asked = false;
     this.link = new SeatLink(desk, 'seat/link');
   }
@@ -51,10 +53,18 @@ export class Home {
       ${coursePage ? html`<p class="k-row"><a class="button primary" href=${coursePage}>${t('class.to-course')}</a></p>` : nothing}
       <p class="k-note">${t('class.seat.yours', {name: you?.name})}</p>${this.link.template()}</section>`;
     if (!this.mine) return over;
-    const {answers, experiments, lessons} = this.mine;
+    const {answers, experiments, lessons, slides} = this.mine;
     const homework = everybody.skills || lessons.length ? this.homework(lessons) : nothing;
-    return html`${everybody.skills ? [homework, over] : [over, homework]}${this.experiments(experiments)}
+    return html`${everybody.skills ? [homework, over, this.slides(slides)] : [over, this.slides(slides), homework]}${this.experiments(experiments)}
       ${answers.length ? html`<section class="card k-card k-mine" aria-labelledby="k-mine"><h2 id="k-mine">${t('class.mine')}</h2><ol>${answers.map(q => this.answer(q))}</ol></section>` : nothing}`;
+  }
+
+  /** @param {import('../../types.js').Fields[]} slides */
+  slides(slides) {
+    const {i18n} = this.desk.ctx;
+    if (!slides.length) return nothing;
+    return html`<details class="card k-card"><summary><h2>${i18n.t('class.mine.slides')}</h2> <span class="k-number">${slides.length}</span></summary>
+      <ol class="s-slides" role="list">${slides.map(slide => html`<li class="card">${slideContent(slide, i18n)}</li>`)}</ol></details>`;
   }
 
   /** @param {Watched[]} watched */
