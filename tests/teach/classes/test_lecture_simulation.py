@@ -223,7 +223,7 @@ def check_nothing_is_given_away(message, at):
         assert message["part"] == at.state.progress.at
     if message["type"] == "screen":
         text, index = json.dumps(message), at.screens.index(at.screen)
-        assert message["id"] == at.screen.id
+        assert message["id"] == (f"{at.screen.part}/live" if at.state.is_live else at.screen.id)
         assert not at.screen.author_notes.get("en") or json.dumps(at.screen.author_notes["en"]) not in text
         later = {words for it in at.screens[index + 1 : index + 12] for words in words_of(it)}
         assert [it for it in later - words_of(at.screen) if it in text] == []
