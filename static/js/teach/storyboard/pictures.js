@@ -53,7 +53,8 @@ export class Pictures {
 
   /** The picture of a run that the teacher has brought as a link or a file, if the part has one. @param {Entry} entry */
   ofOwnRun({board}) {
-    return board?.ownRun ? this.ofScreen({picture: '/api/plans/run.svg?'}, JSON.stringify(board.ownRun)) : null;
+    const address = '/api/plans/run.svg?'; // `pictureAddress` adds the prefix
+    return board?.ownRun ? this.ofScreen({picture: address}, JSON.stringify(board.ownRun)) : null;
   }
 
   async fetchAll() {
