@@ -22,7 +22,7 @@ from playwright.sync_api import (
 )
 
 from tests.browser import sizes
-from tests.browser.pages import OLDER_FILES, PATIENCE_MS, Pages, Running, draw_seldom
+from tests.browser.pages import PATIENCE_MS, Pages, Running, draw_seldom
 from tests.browser.visible_text import expect_visible_text
 from tests.find_chromium import find
 from tests.needs import need
@@ -56,11 +56,11 @@ def _get_by_shown_text(page: Page, text: Any, **options: Any) -> Locator:
 
 
 def _of_visible_text(check: Callable[..., None], whole: bool) -> Callable[..., None]:
-    """With `use_inner_text=False`, and in the older files, the check stays Playwright's own."""
+    """With `use_inner_text=False`, the check stays Playwright's own."""
 
     def checked(self: LocatorAssertions, expected: Any, **options: Any) -> None:
         __tracebackhide__ = True
-        if Running.is_older or options.pop("use_inner_text", True) is False:
+        if options.pop("use_inner_text", True) is False:
             return check(self, expected, **options)
         options = {"whole": whole, "timeout": Running.patience_ms} | options
         return expect_visible_text(Locator(self._impl_obj._actual_locator), expected, **options)
@@ -103,7 +103,6 @@ def launch(playwright: Playwright) -> Browser:
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_setup(item: pytest.Item) -> None:
     """Also before a second try."""
-    Running.is_older = item.path.name in OLDER_FILES
     Running.patience_ms = 1000 * patience_of(item)
     expect.set_options(timeout=Running.patience_ms)
 

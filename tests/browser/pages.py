@@ -9,7 +9,6 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 from functools import partial
-from pathlib import Path
 from typing import Any
 
 from axe_playwright_python.sync_playwright import Axe
@@ -65,16 +64,11 @@ DETAILS_ON = """
   } catch {}
 """
 """A page's `script` with which rooms open with *Details*, until somebody switches it off."""
-QUIET = "if (!sessionStorage.visited) localStorage['quorumscope.details'] = ''; sessionStorage.visited = 1;"
-"""A page's `script` with which rooms open as they do for a newcomer, also in a file of `older_files.txt`."""
-OLDER_FILES = frozenset(Path(__file__).with_name("older_files.txt").read_text(encoding="utf-8").split())
-"""Their tests get *Details* without asking, and their checks also read hidden text. Add none."""
 
 
 class Running:
     """The test that is running."""
 
-    is_older = False
     patience_ms = PATIENCE_MS
 
 
@@ -87,7 +81,7 @@ def draw_seldom(browser: Browser) -> None:
 def _opened(open_it: Callable[..., Any], **options: Any) -> Any:
     made = open_it(**options)
     made.set_default_timeout(Running.patience_ms)
-    made.add_init_script(FEW_FRAMES + NOTE_CONNECTIONS + OVERLAY_SCROLLBARS + DETAILS_ON * Running.is_older)
+    made.add_init_script(FEW_FRAMES + NOTE_CONNECTIONS + OVERLAY_SCROLLBARS)
     return made
 
 
@@ -121,7 +115,7 @@ class Pages:
         self, size: tuple[int, int], script: str, color_scheme: Any, motion: Any, **options: Any
     ) -> Page:
         """A page that remembers nothing; `script` runs before its own, `options` are the profile's."""
-        kind = repr([Running.is_older, *sorted(options.items())])
+        kind = repr(sorted(options.items()))
         free = self._free.setdefault(kind, [])
         if not free:
             free.append(self._browser.new_context(**options).new_page())

@@ -9,7 +9,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import OpenPage, Room
 from tests.browser.lasting import quiet, room_at
-from tests.browser.pages import QUIET, open_layers, show
+from tests.browser.pages import DETAILS_ON, open_layers, show
 from tests.browser.spoken import FOCUS_FAULT, LISTENING, wait_to_hear
 from tests.serving import Served
 
@@ -89,7 +89,7 @@ def test_without_room_for_the_board_the_table_itself_is_shown(open_page: OpenPag
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("view", [{"script": QUIET}, {}], ids=["quiet", "details"])
+@pytest.mark.parametrize("view", [{}, {"script": DETAILS_ON}], ids=["quiet", "details"])
 def test_at_400_percent_the_logs_fill_the_window(open_page: OpenPage, served: Served, view: dict) -> None:
     page = open_page(with_writes(served, 6).driver, size=(342, 192), **view)
     enter(page, "ArrowDown", "ArrowRight", "ArrowRight", "ArrowRight")

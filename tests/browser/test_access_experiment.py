@@ -9,7 +9,7 @@ from playwright.sync_api import Locator, Page, expect
 from app.texts import catalogue
 from tests.browser.hands import STEP_PACE, Hands
 from tests.browser.held import CONTEXT
-from tests.browser.pages import QUIET, large_button
+from tests.browser.pages import large_button
 from tests.browser.spoken import LISTENING, spoken, wait_to_hear
 from tests.browser.test_link_order import OTHER_ENDING
 from tests.browser.test_released_experiments import read_until
@@ -23,9 +23,7 @@ IS_OFFERED = f"wanted => {CONTEXT}.hands.isOffered === wanted"
 @pytest.fixture
 def enter(open_page):
     def enter(script: str = "") -> Hands:
-        hands = Hands(
-            open_page("/live?show=raft", (1366, 640), script=QUIET + LISTENING + script, motion="reduce")
-        )
+        hands = Hands(open_page("/live?show=raft", (1366, 640), script=LISTENING + script, motion="reduce"))
         hands.start_over()
         return hands
 
@@ -167,7 +165,7 @@ def test_the_other_ending_of_a_button_has_its_own_question_also_in_a_link(enter,
     link = dialog.locator("textarea[readonly]").input_value().removeprefix(served.address)
     page.close()
 
-    page = open_page(link, (1366, 640), ready=False, script=QUIET + LISTENING + STEP_PACE, motion="reduce")
+    page = open_page(link, (1366, 640), ready=False, script=LISTENING + STEP_PACE, motion="reduce")
     reader = Hands(page)
     read_until(page, "document.querySelector('.is-asking')")
     page.locator(".ask-first button").first.click()
@@ -182,7 +180,7 @@ def test_the_other_ending_of_a_button_has_its_own_question_also_in_a_link(enter,
 
 def test_a_link_is_heard_in_order_and_ends_in_the_present(open_page):
     link = EXPERIMENTS["raft-after"]["link"]
-    page = open_page(link, (1366, 640), ready=False, script=QUIET + LISTENING, motion="reduce")
+    page = open_page(link, (1366, 640), ready=False, script=LISTENING, motion="reduce")
     wait_to_hear(page, "Will x=8 survive?")
     expect(page.get_by_role("group", name="Will x=8 survive?").locator(":focus")).to_have_text("Yes")
     page.wait_for_function("ctx => ctx.hands.mode === 'stepping'", arg=page.evaluate_handle(CONTEXT))

@@ -9,7 +9,6 @@ from playwright.sync_api import expect
 from tests.browser.conftest import Room
 from tests.browser.hands import Hands
 from tests.browser.held import CONTEXT, PLAYHEAD, Held, crash, on_plan, on_room
-from tests.browser.pages import QUIET
 from tests.browser.sizes import LAPTOP, PHONE
 from tests.browser.test_evening import go_to_screen
 from tests.released.stored import EXPERIMENTS, HERE
@@ -89,7 +88,7 @@ def read_to_the_end(lead):
 def paste_into_plan(open_page, served, link):
     plan = {"version": 1, "title": {"en": "Mine"}, "parts": [END]}
     key = served.http.post("/api/plans", json={"plan": plan}).json()["key"]
-    lead = open_page(f"/plan#{key}", LAPTOP, ready=False, script=QUIET, motion="reduce")
+    lead = open_page(f"/plan#{key}", LAPTOP, ready=False, motion="reduce")
     lead.locator(".fs-card").wait_for()
     lead.evaluate(PASTE, f"Look at this: {served.address}{link}.")
     lead.locator(".fs-pane[data-kind=experiment]").get_by_label("Title").fill("Who has x=8?")
@@ -102,7 +101,7 @@ def paste_into_plan(open_page, served, link):
 
 def test_a_pasted_link_is_held_to_both_endings(open_page, served):
     held = paste_into_plan(open_page, served, RELEASED["raft"]["link"])
-    lead, wall, ada = held.lead, held.projector(script=QUIET), held.phone("Ada", script=QUIET)
+    lead, wall, ada = held.lead, held.projector(), held.phone("Ada")
     lead.keyboard.press("PageDown")
     for sentence in ("c1 sends x=8", "logs x=8"):
         for page in (wall, ada):
@@ -141,7 +140,7 @@ def test_a_pasted_link_is_held_to_both_endings(open_page, served):
     lead.locator(".danger").click()
     links = ada.get_by_role("link", name="Watch the experiment again")
     expect(links).to_have_count(2)
-    reader = open_page(links.last.get_attribute("href"), PHONE, script=QUIET, motion="reduce")
+    reader = open_page(links.last.get_attribute("href"), PHONE, motion="reduce")
     expect(caption(reader)).to_contain_text("c1 sends x=8")
 
 
@@ -150,7 +149,7 @@ def test_the_teachers_own_question_is_asked_in_the_plan_and_on_the_spot(open_pag
     own = {"text": {"en": "Who leads?"}, "choices": [{"en": "n2"}, {"en": "n4"}], "truth": "0"}
     part = {"kind": "experiment", "minutes": 5, "moment": SAMPLES["posed"]["packed"]}
     held = on_plan(open_page, served, part | own | {"explanation": {"en": "It has x=8."}}, part, END)
-    lead, wall = held.lead, held.projector(script=QUIET)
+    lead, wall = held.lead, held.projector()
     lead.keyboard.press("PageDown")
     for label in ("Next sentence", "Next sentence", "Let the class predict"):
         press(lead, label)
@@ -204,7 +203,7 @@ def vote_and_run(held, wall, ada, answer):
 
 def test_where_timing_decides_a_clicker_reaches_both_endings(open_page, served):
     held = on_plan(open_page, served, {"kind": "experiment", "minutes": 5, "moment": ON_ONE_FOLLOWER}, END)
-    lead, wall, ada = held.lead, held.projector(script=QUIET), held.phone("Ada", script=QUIET)
+    lead, wall, ada = held.lead, held.projector(), held.phone("Ada")
     ada.set_viewport_size({"width": 390, "height": 664})
     lead.set_viewport_size({"width": 1366, "height": 640})
     ada.goto(f"{ada.url}?lang=zh")
@@ -248,7 +247,7 @@ def test_where_timing_decides_a_clicker_reaches_both_endings(open_page, served):
 @pytest.mark.slow
 def test_a_scenario_has_the_rooms_drawing_and_no_panel_covers_next(open_page, served):
     held = on_plan(open_page, served, {"kind": "scenario", "minutes": 1, "scenario": "31-even-split"}, END)
-    lead, wall = held.lead, held.projector(script=QUIET)
+    lead, wall = held.lead, held.projector()
     lead.set_viewport_size({"width": 390, "height": 664})
     lead.evaluate(f"{CONTEXT}.layers.toggle('panel', true)")
     expect(lead.locator("#panel")).to_be_in_viewport(ratio=1)
@@ -283,7 +282,7 @@ def test_a_moments_answer_is_marked_after_its_run(open_page, served):
     held = on_plan(
         open_page, served, {"kind": "question", "ask": "choices", "minutes": 2, "moment": moment} | words, END
     )
-    lead, wall = held.lead, held.projector(script=QUIET)
+    lead, wall = held.lead, held.projector()
     lead.keyboard.press("PageDown")
     press(lead, "Reveal votes")
     expect(wall.locator(".node.leads")).to_have_count(1)
@@ -296,7 +295,7 @@ def test_a_moments_answer_is_marked_after_its_run(open_page, served):
 @pytest.mark.slow
 def test_a_students_link_from_an_improvised_class_opens_that_experiment(open_page, served):
     held = on_room(open_page, Room(served, services=["raft"]), after=1_000_000)
-    lead, ada = held.lead, held.phone("Ada", script=QUIET)
+    lead, ada = held.lead, held.phone("Ada")
     lead.keyboard.press("PageDown")
     crash(lead, "n2")
     press(lead, "Let the class predict")
@@ -307,7 +306,7 @@ def test_a_students_link_from_an_improvised_class_opens_that_experiment(open_pag
     lead.get_by_role("button", name="End the class").click()
     lead.locator(".danger").click()
     link = ada.get_by_role("link", name="Watch the experiment again").get_attribute("href")
-    reader = open_page(link, PHONE, script=QUIET, motion="reduce")
+    reader = open_page(link, PHONE, motion="reduce")
     expect(caption(reader)).to_have_text(said)
     expect(reader.locator(".node.crashed")).to_contain_text("n2")
 
@@ -315,7 +314,7 @@ def test_a_students_link_from_an_improvised_class_opens_that_experiment(open_pag
 def test_a_pasted_link_fills_the_empty_experiment_and_shows_its_key(open_page, served):
     plan = {"version": 1, "title": {"en": "Mine"}, "parts": [END]}
     key = served.http.post("/api/plans", json={"plan": plan}).json()["key"]
-    page = open_page(f"/plan#{key}", LAPTOP, ready=False, script=QUIET, motion="reduce")
+    page = open_page(f"/plan#{key}", LAPTOP, ready=False, motion="reduce")
     page.locator(".fs-add").click()
     page.get_by_role("button", name="Experiment").click()
     page.locator("#fs-chosen").click()  # a link may be pasted anywhere
@@ -329,7 +328,7 @@ def test_a_pasted_link_fills_the_empty_experiment_and_shows_its_key(open_page, s
 def test_the_wall_shows_a_buttons_marks_and_only_a_scenarios_own_sentences(open_page, served):
     scenario = {"kind": "scenario", "minutes": 1, "scenario": "10-zab-one-by-one"}
     held = on_plan(open_page, served, {"kind": "experiment", "minutes": 5, "moment": BY_A_BUTTON}, scenario)
-    lead, wall = held.lead, held.projector(script=QUIET)
+    lead, wall = held.lead, held.projector()
     wall.set_viewport_size({"width": 1280, "height": 720})
     lead.set_viewport_size({"width": 1366, "height": 640})
     lead.keyboard.press("PageDown")

@@ -4,7 +4,6 @@ from playwright.sync_api import expect
 
 from tests.browser.conftest import Room
 from tests.browser.held import Held, crash, on_room
-from tests.browser.pages import QUIET
 from tests.browser.sizes import LAPTOP, PHONE
 from tests.browser.test_class_experiments import ON_ONE_FOLLOWER, caption, forward, press, read_to_the_end
 
@@ -15,7 +14,7 @@ def end_class(lead):
 
 
 def test_share_adds_an_experiment_to_a_new_plan_and_then_to_the_same(open_page, served):
-    room = open_page(f"/open?show=raft#e={ON_ONE_FOLLOWER}", LAPTOP, script=QUIET, motion="reduce")
+    room = open_page(f"/open?show=raft#e={ON_ONE_FOLLOWER}", LAPTOP, motion="reduce")
     room.locator(".what-if").wait_for()
     room.evaluate("quorumscopeModules.get('js/room/room.js').context.dialogs.exports()")
     for choice, count in (("New plan", 1), ("My class", 2)):
@@ -35,7 +34,7 @@ def test_share_adds_an_experiment_to_a_new_plan_and_then_to_the_same(open_page, 
 
 def test_a_student_finds_the_class_and_an_experiment_without_a_vote_in_chinese(open_page, served):
     held = on_room(open_page, Room(served, services=["raft"]), after=1_000_000)
-    lead, ada = held.lead, held.phone("Ada", script=QUIET, locale="zh-CN")
+    lead, ada = held.lead, held.phone("Ada", locale="zh-CN")
     lead.keyboard.press("PageDown")
     for node in ("n2", "n3"):
         crash(lead, node)
@@ -54,6 +53,6 @@ def test_a_student_finds_the_class_and_an_experiment_without_a_vote_in_chinese(o
         expect(links).to_have_count(2)
     expect(links.last).to_contain_text("n2 宕机")
     expect(links.last).to_contain_text("n3 宕机")
-    reader = open_page(links.last.get_attribute("href"), PHONE, script=QUIET, motion="reduce")
+    reader = open_page(links.last.get_attribute("href"), PHONE, motion="reduce")
     expect(caption(reader)).to_contain_text("n2")
     expect(reader.locator(".node.crashed")).to_have_count(1)

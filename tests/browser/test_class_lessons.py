@@ -10,7 +10,7 @@ from playwright.sync_api import Page, expect
 from app.texts import catalogue, full_catalogue
 from tests.browser.conftest import PHONE, OpenPage
 from tests.browser.held import CONTEXT, CRASHED, PLAYHEAD, TIME, crash, on_lesson, solve
-from tests.browser.pages import QUIET, barriers, choose, switch_details
+from tests.browser.pages import barriers, choose, switch_details
 from tests.serving import Served
 
 
@@ -182,7 +182,7 @@ def test_no_screen_of_a_class_shows_a_conclusion_while_its_question_is_open(
 ) -> None:
     """The entry is committed when the question is asked, and the question is about the logs."""
     taught = on_lesson(open_page, served, "raft-replication", "answer")
-    lead, wall = taught.lead, taught.projector(script=QUIET)
+    lead, wall = taught.lead, taught.projector()
     wall.set_viewport_size({"width": 1920, "height": 1080})
     lead.keyboard.press("PageDown")
     phone = taught.phone("Ada")

@@ -8,7 +8,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import OpenPage, Room
 from tests.browser.held import PLAYHEAD, Held, crash, on_room
-from tests.browser.pages import QUIET, barriers, large_button, open_class
+from tests.browser.pages import barriers, large_button, open_class
 from tests.browser.test_classes import ask
 from tests.limits import report_over
 from tests.serving import Served
@@ -21,7 +21,7 @@ def press(page: Page, name: str) -> None:
 
 
 def from_teach(open_page: OpenPage, served: Served) -> Held:
-    lead = open_page("/teach", ready=False, script=QUIET, motion="reduce")
+    lead = open_page("/teach", ready=False, motion="reduce")
     lead.locator("#teacher button").first.click()
     lead.locator(".k-desk-lobby").wait_for()
     return Held(open_page, served, lead)
@@ -52,7 +52,7 @@ def tell_to_the_end(lead: Page, *others: Page) -> None:
 @pytest.mark.parametrize("poll", ["open", *(pytest.param(it, marks=pytest.mark.slow) for it in ("done", ""))])
 def test_a_students_crash_is_told_like_the_teachers(open_page: OpenPage, served: Served, poll: str) -> None:
     held = from_teach(open_page, served)
-    lead, wall, ada = held.lead, held.projector(script=QUIET), held.phone("Ada", script=QUIET)
+    lead, wall, ada = held.lead, held.projector(), held.phone("Ada")
     held.begin()
     hand_over(held, ada)
     leader, paused = leader_of(held), lead.locator(".k-paused")
@@ -84,7 +84,7 @@ def test_a_students_crash_is_told_like_the_teachers(open_page: OpenPage, served:
 @pytest.mark.slow
 def test_the_driver_goes_on_when_the_teacher_has_left(open_page: OpenPage, served: Served) -> None:
     held = from_teach(open_page, served)
-    ada = held.phone("Ada", script=QUIET)
+    ada = held.phone("Ada")
     held.begin()
     hand_over(held, ada)
     crash(ada, leader_of(held))
@@ -118,7 +118,7 @@ def test_a_class_that_was_left_open_keeps_nobody_from_opening_one(
 ) -> None:
     room = make_room()
     first = on_room(open_page, room)
-    page = open_page(room.driver, script=QUIET)
+    page = open_page(room.driver)
     open_class(page)
     page.locator(".k-desk-lobby").wait_for()
     assert Held(open_page, room.served, page).session.room is not first.session.room

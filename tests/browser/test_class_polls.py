@@ -8,7 +8,6 @@ from playwright.sync_api import Page, expect
 from app.teach.classes.events import LEAD, Ask
 from tests.browser.conftest import OpenPage
 from tests.browser.held import CONTEXT, on_plan
-from tests.browser.pages import QUIET
 from tests.browser.test_class_pace import TWO_LEADERS
 from tests.serving import Served
 from tests.teach.courses.term import LAB, Term, get
@@ -29,7 +28,7 @@ def expect_readable(wall: Page) -> None:
 
 def test_the_back_row_reads_a_poll_and_no_menu_covers_it(open_page: OpenPage, served: Served) -> None:
     held = on_plan(open_page, served, TIMERS, TWO_LEADERS)
-    wall = open_page(f"/class/{held.id}/projector", WALL, ready=False, script=QUIET, motion="reduce")
+    wall = open_page(f"/class/{held.id}/projector", WALL, ready=False, motion="reduce")
     lead, ada = held.lead, held.phone("Ada")
     ada.evaluate(f"{CONTEXT}.dialogs.node('n1')")
     expect(ada.locator(".menu")).to_be_visible()

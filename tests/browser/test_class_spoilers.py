@@ -5,7 +5,6 @@ from playwright.sync_api import expect
 
 from tests.browser.hands import STEP_PACE
 from tests.browser.held import CONTEXT, on_plan
-from tests.browser.pages import QUIET
 from tests.browser.sizes import LAPTOP
 from tests.browser.test_class_experiments import END, caption, forward, press, run_to_its_end
 from tests.browser.test_released_experiments import read_until
@@ -25,7 +24,7 @@ def says_nothing_of_stale_reads(*pages):
 def test_an_nwr_experiment_marks_no_read_as_stale_before_its_run(open_page, served):
     moment = EXPERIMENTS["nwr-stale-read"]["link"].partition("#e=")[2]
     held = on_plan(open_page, served, {"kind": "experiment", "minutes": 5, "moment": moment}, END)
-    lead, wall, ada = held.lead, held.projector(script=QUIET), held.phone("Ada", script=QUIET)
+    lead, wall, ada = held.lead, held.projector(), held.phone("Ada")
     lead.keyboard.press("PageDown")
     expect(forward(lead)).to_have_text("Next sentence")
     while forward(lead).inner_text() == "Next sentence":
@@ -50,7 +49,7 @@ def test_an_nwr_experiment_marks_no_read_as_stale_before_its_run(open_page, serv
 
 @pytest.mark.slow
 def test_a_link_that_will_ask_its_reader_makes_no_forecast_at_its_marks(open_page):
-    page = open_page(EXPERIMENTS["nwr-before"]["link"], LAPTOP, script=QUIET + STEP_PACE, motion="reduce")
+    page = open_page(EXPERIMENTS["nwr-before"]["link"], LAPTOP, script=STEP_PACE, motion="reduce")
     page.locator(".what-if h2").wait_for()
     read_until(page, "ctx.playhead.arrangement?.length")
     page.wait_for_function(

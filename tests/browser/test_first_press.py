@@ -4,7 +4,6 @@ import pytest
 
 from tests.browser.conftest import PHONE
 from tests.browser.held import PLAYHEAD
-from tests.browser.pages import QUIET
 
 NO_LONG_TIMERS = """;{
   const later = setTimeout;
@@ -16,5 +15,5 @@ NO_LONG_TIMERS = """;{
 def test_the_player_comes_with_the_buttons(open_page, make_room, served):
     room = make_room()
     served.inside(lambda: served.hub.rooms[room.id].tree.current.timeline.advance(2_000_000))
-    page = open_page(room.driver, PHONE, script=QUIET + NO_LONG_TIMERS)
+    page = open_page(room.driver, PHONE, script=NO_LONG_TIMERS)
     page.wait_for_function(f"() => Boolean({PLAYHEAD}.roomPlayer)")

@@ -8,7 +8,7 @@ from playwright.sync_api import Page, expect
 from app.texts import catalogue
 from tests.browser.hands import STEP_PACE, Hands
 from tests.browser.held import CONTEXT
-from tests.browser.pages import FIRST_ACTION, QUIET, at_rest, dress, large_button, switch_details
+from tests.browser.pages import FIRST_ACTION, at_rest, dress, large_button, switch_details
 from tests.browser.sizes import PHONE
 from tests.browser.spoken import LISTENING, spoken, wait_to_hear
 
@@ -24,7 +24,7 @@ FRAME = """[document.querySelector('.caption-words').textContent,
 @pytest.fixture
 def enter(open_page):
     def enter(service="raft", size=SHORT_LAPTOP, script=STEP_PACE, **options) -> Hands:
-        script = QUIET + LISTENING + script
+        script = LISTENING + script
         hands = Hands(open_page(f"/live?show={service}", size, script=script, motion="reduce", **options))
         hands.start_over()
         return hands
@@ -162,7 +162,7 @@ def test_an_experiment_is_posed_and_its_link_is_read_by_ear(enter, open_page, se
     page.locator(".topbar .share").press("Enter")
     link = page.locator("dialog textarea[readonly]").input_value().removeprefix(served.address)
     page.close()
-    reader = open_page(link, SHORT_LAPTOP, script=QUIET + LISTENING + STEP_PACE, motion="reduce")
+    reader = open_page(link, SHORT_LAPTOP, script=LISTENING + STEP_PACE, motion="reduce")
     wait_to_hear(reader, question)
     assert situation(reader).count(question) > 1
 

@@ -11,7 +11,7 @@ from app.sim.errors import Refused
 from app.texts import full_catalogue
 from tests.browser.conftest import PATIENCE_MS, WIDE, OpenPage
 from tests.browser.held import CRASHED, on_lesson, solve
-from tests.browser.pages import QUIET, Pages, skip_to_result
+from tests.browser.pages import Pages, skip_to_result
 from tests.serving import Served, serving, wait_until
 
 START_MS = 4 * PATIENCE_MS
@@ -101,7 +101,7 @@ def test_so_does_a_cluster_within_a_page(
 def test_an_own_copy_runs_on_this_device_and_leads_back(pages: Pages, room: str) -> None:
     with serving(max_copies=0, live_loopback_drives=False) as served:
         id = room if room == "live" else served.make()["id"]
-        page = visit(pages, f"{served.address}/rooms/{id}", QUIET)
+        page = visit(pages, f"{served.address}/rooms/{id}")
         crashed = page.locator(".node.crashed")
         page.locator('.ready .node[data-node="n2"]').click()
         expect(page.locator(".invitation").first).to_be_disabled()
@@ -130,7 +130,7 @@ def test_an_own_copy_runs_on_this_device_and_leads_back(pages: Pages, room: str)
 def test_the_first_of_several_hasty_presses_starts_the_copy(pages: Pages) -> None:
     with serving(max_copies=0, live_loopback_drives=False) as served:
         id = served.make(protocol="raft", time=1_000_000)["id"]
-        page = visit(pages, f"{served.address}/rooms/{id}", QUIET)
+        page = visit(pages, f"{served.address}/rooms/{id}")
         expect(page.locator(".ready .invitation[data-action$=crash-leader]")).to_be_enabled()
         page.locator(".invitation-list .invitation").evaluate_all(
             "all => [2, 0, 1, 0].forEach(i => all[i].click())"

@@ -14,7 +14,7 @@ from app.web.compare import WORST
 from protocols.registry import PROTOCOLS
 from tests.browser.conftest import PHONE, OpenPage
 from tests.browser.lasting import kept_open, leads_to
-from tests.browser.pages import QUIET, Pages, at_rest
+from tests.browser.pages import Pages, at_rest
 from tests.serving import Served
 
 KEYS = re.compile(r"\b(?:home|pages|compare|museum|mutant|law|protocol)\.[a-z0-9][\w.-]*|\{\w+\}")
@@ -251,7 +251,7 @@ def test_questions_lead_to_a_protocol_and_its_worst_failure(open_page: OpenPage)
 
 @pytest.mark.ci
 def test_a_room_from_the_museum_says_its_bug_and_its_law_also_on_a_phone(open_page: OpenPage) -> None:
-    page = open_page("/museum", PHONE, ready=False, script=QUIET)
+    page = open_page("/museum", PHONE, ready=False)
     page.locator("#raft > summary").click()
     page.locator("#bug-term-not-durable").get_by_role("button", name="Break it yourself").click()
     sentence = "Bug: The term is not on disk. Try to break “"

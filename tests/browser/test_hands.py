@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 from app.texts import catalogue
 from tests.browser.hands import GO_ON, STEP_PACE, Hands
 from tests.browser.held import CONTEXT, on_lesson
-from tests.browser.pages import QUIET, from_menu, switch_details
+from tests.browser.pages import from_menu, switch_details
 from tests.browser.sizes import LAPTOP, PHONE
 
 TEXTS = catalogue("en", "hands", "branched")
@@ -16,7 +16,7 @@ MAX_TOUCHES = 10
 @pytest.fixture
 def enter(open_page):
     def enter(service="raft", size=LAPTOP, script=STEP_PACE, **options) -> Hands:
-        hands = Hands(open_page(f"/live?show={service}", size, script=QUIET + script, **options))
+        hands = Hands(open_page(f"/live?show={service}", size, script=script, **options))
         hands.start_over()
         return hands
 
@@ -33,7 +33,7 @@ def reach_only_n2(hands: Hands) -> None:
 def open_shared(hands: Hands, open_page, served) -> Hands:
     from_menu(hands.page, "Share")
     link = hands.page.locator("dialog textarea[readonly]").input_value()
-    return Hands(open_page(link.removeprefix(served.address), LAPTOP, script=QUIET + STEP_PACE))
+    return Hands(open_page(link.removeprefix(served.address), LAPTOP, script=STEP_PACE))
 
 
 def test_one_press_shows_the_other_ending_also_to_a_reader(enter, open_page, served):
@@ -223,8 +223,8 @@ def test_the_wall_shows_what_the_desk_arranges(open_page, served):
 
 def test_a_driver_is_asked_before_the_room_is_reset_for_everybody(open_page, served):
     room = served.make(protocol="raft", time=1_000_000)
-    viewer = open_page(f"/rooms/{room['id']}", LAPTOP, script=QUIET)
-    page = open_page(f"/rooms/{room['id']}#driver={room['token']}", LAPTOP, script=QUIET)
+    viewer = open_page(f"/rooms/{room['id']}", LAPTOP)
+    page = open_page(f"/rooms/{room['id']}#driver={room['token']}", LAPTOP)
     Hands(page).server("n1")
     crashed = viewer.locator('.node.crashed[data-node="n1"]')
     page.keyboard.press("o")

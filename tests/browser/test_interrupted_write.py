@@ -5,7 +5,6 @@ from playwright.sync_api import expect
 
 from tests.browser.hands import Hands
 from tests.browser.held import CONTEXT
-from tests.browser.pages import QUIET
 from tests.browser.sizes import LAPTOP
 from tests.browser.spoken import LISTENING, spoken
 
@@ -27,7 +26,7 @@ SLOW_STORY = """({showing}) => {
 
 
 def watching(open_page, service):
-    hands = Hands(open_page(f"/live?show={service}", LAPTOP, script=QUIET + LISTENING))
+    hands = Hands(open_page(f"/live?show={service}", LAPTOP, script=LISTENING))
     hands.start_over()
     hands.page.evaluate(NOTE_FRAMES, hands.page.evaluate_handle(CONTEXT))
     return hands

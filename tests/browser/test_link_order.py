@@ -5,7 +5,6 @@ from playwright.sync_api import expect
 
 from tests.browser.hands import STEP_PACE, Hands
 from tests.browser.held import CONTEXT
-from tests.browser.pages import QUIET
 from tests.browser.sizes import PHONE
 from tests.browser.test_released_experiments import read_until
 from tests.released.stored import EXPERIMENTS
@@ -14,7 +13,7 @@ OTHER_ENDING = '.forward-button[data-action="hands.other-ending"]'
 
 
 def opened(open_page, name, pace=STEP_PACE):
-    page = open_page(EXPERIMENTS[name]["link"], PHONE, ready=False, script=QUIET + pace, motion="reduce")
+    page = open_page(EXPERIMENTS[name]["link"], PHONE, ready=False, script=pace, motion="reduce")
     expect(page.locator(".what-if h2")).to_contain_text("What if")
     return page
 

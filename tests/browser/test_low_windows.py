@@ -9,7 +9,7 @@ from tests.browser.conftest import OpenPage
 from tests.browser.held import on_room
 from tests.browser.lasting import quiet, room_at
 from tests.browser.moves import address_of, play
-from tests.browser.pages import QUIET, dress, in_header, large_button
+from tests.browser.pages import DETAILS_ON, dress, in_header, large_button
 from tests.serving import Served
 
 SIDEWAYS = ((667, 331), (568, 320), (640, 280), (740, 304), (844, 340))
@@ -37,7 +37,7 @@ def crash_and_hold(page: Page) -> None:
 
 
 @pytest.mark.parametrize(
-    "script", [QUIET, pytest.param("", marks=pytest.mark.slow)], ids=["quiet", "details"]
+    "script", ["", pytest.param(DETAILS_ON, marks=pytest.mark.slow)], ids=["quiet", "details"]
 )
 def test_a_story_has_its_buttons_in_the_window(open_page: OpenPage, served: Served, script: str) -> None:
     room = room_at(served, 600, playing=True, speed=0.1, services=["raft", "paxos", "2pc"])
@@ -51,7 +51,7 @@ def test_a_story_has_its_buttons_in_the_window(open_page: OpenPage, served: Serv
 def test_a_round_has_its_task_its_moves_and_its_verdict_beside_the_figure(
     open_page: OpenPage, served: Served
 ) -> None:
-    page = open_page(address_of(served, "break-2pc/freeze"), SIDEWAYS[0], script=QUIET)
+    page = open_page(address_of(served, "break-2pc/freeze"), SIDEWAYS[0])
     play(page)
     expect_in_every_window(page, "#stage", ".la-task", ".lm .button")
     play(page, ">")

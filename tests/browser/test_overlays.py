@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import pytest
 from playwright.sync_api import Locator, Page, Route, expect
 
 from tests.browser.conftest import OpenPage
@@ -12,8 +11,6 @@ from tests.browser.pages import drawn
 from tests.browser.test_quiet import open_quiet
 from tests.browser.test_tree_browsing import visit
 from tests.serving import Served
-
-pytestmark = pytest.mark.slow
 
 
 def type_while_nothing_loads(page: Page, opening: str, text: str) -> list[str]:

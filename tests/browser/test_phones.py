@@ -15,7 +15,7 @@ from tests.browser.conftest import OpenPage
 from tests.browser.held import on_lesson
 from tests.browser.lasting import quiet, room_at
 from tests.browser.moves import DOUBLE_PRESS_S
-from tests.browser.pages import QUIET, drawn, dress
+from tests.browser.pages import drawn, dress
 from tests.browser.phone import Phone
 from tests.browser.shop import buttons_for
 from tests.browser.sizes import PHONE, PHONES, SIDEWAYS, SMALL_PHONE, Size
@@ -24,7 +24,7 @@ from tests.serving import Served
 from tests.sweeping import sampled
 
 NEXT = '[data-action="story.go"]'
-WAITING = QUIET + "localStorage['quorumscope.lesson-waits'] = 'on';"
+WAITING = "localStorage['quorumscope.lesson-waits'] = 'on';"
 """Every sentence waits for a tap."""
 TABS = {
     "Raft": "raft",
@@ -152,7 +152,7 @@ def test_a_lesson_of_the_short_path(open_page: OpenPage, name: str, size: Size, 
 @on_every_phone(["raft-replication"], ("raft-replication", SMALL_PHONE, "en"))
 def test_a_student(open_page: OpenPage, served: Served, name: str, size: Size, lang: str) -> None:
     held = on_lesson(open_page, served, name)
-    page = held.phone("Ada", script=QUIET, locale=lang, has_touch=True)
+    page = held.phone("Ada", locale=lang, has_touch=True)
     dress(page, size)
     page.wait_for_selector(".ready .node")
     phone = Phone(page, ".k-raise")

@@ -10,7 +10,7 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import OpenPage, Room
 from tests.browser.hands import STEP_PACE
 from tests.browser.held import on_lesson, on_room
-from tests.browser.pages import QUIET, barriers, from_menu, large_button, skip_to_result
+from tests.browser.pages import barriers, from_menu, large_button, skip_to_result
 from tests.browser.sizes import LAPTOP, PHONE, PHONES, Size
 from tests.browser.test_released_experiments import read_until
 from tests.serving import Served
@@ -22,7 +22,7 @@ REPAIR = "[data-action='invitation.quorum.repair-replicas']"
 
 def playground(open_page: OpenPage, served: Served, setting: str = "5,2,2", **options: Any) -> Page:
     room = Room(served, services=["quorum", "raft"], nodes=5)
-    page = open_page(room.driver.replace("#", f"?nwr={setting}#"), script=QUIET, **options)
+    page = open_page(room.driver.replace("#", f"?nwr={setting}#"), **options)
     expect(page.locator(".row-server").first).to_contain_text("v1")
     return page
 
@@ -103,7 +103,7 @@ def test_a_link_with_the_rooms_own_n_keeps_the_value_and_names_its_key(
     open_page: OpenPage, served: Served
 ) -> None:
     room = Room(served, services=["quorum"], nodes=5)
-    page = open_page(room.driver, script=QUIET)
+    page = open_page(room.driver)
     write(page)
     page.goto(served.address + room.driver.replace("#", "?nwr=3,1,1#"))
     expect(page.locator(".pg-stepper.w")).to_contain_text("writes with 2 down")
@@ -113,7 +113,7 @@ def test_a_link_with_the_rooms_own_n_keeps_the_value_and_names_its_key(
 
 @pytest.mark.slow
 def test_a_link_that_cannot_be_says_so_and_changes_nothing(open_page: OpenPage, served: Served) -> None:
-    page = open_page(Room(served, services=["quorum"]).driver.replace("#", "?nwr=2,3,1#"), script=QUIET)
+    page = open_page(Room(served, services=["quorum"]).driver.replace("#", "?nwr=2,3,1#"))
     expect(page.locator(".notice.shown")).to_contain_text("was not applied")
     expect(page.locator(FORMULA)).to_contain_text("2 + 2 > 3")
 
@@ -157,7 +157,7 @@ def test_a_visitor_raises_n_and_repairs_and_undo_reload_and_a_link_agree(
     open_page: OpenPage, served: Served
 ) -> None:
     room = Room(served, services=["quorum"], nodes=5)
-    page = open_page(room.viewer, size=LAPTOP, script=QUIET, motion="reduce")
+    page = open_page(room.viewer, size=LAPTOP, motion="reduce")
     values, repair = page.locator(".row-server .row-value"), page.locator(REPAIR)
     write(page)
     page.get_by_role("button", name="Raise N").click()
@@ -174,7 +174,7 @@ def test_a_visitor_raises_n_and_repairs_and_undo_reload_and_a_link_agree(
     field = page.locator("dialog textarea[readonly]").first
     expect(field).to_have_value(re.compile("#"))
     link = field.input_value().removeprefix(served.address)
-    other = open_page(link, size=LAPTOP, ready=False, script=QUIET + STEP_PACE, motion="reduce")
+    other = open_page(link, size=LAPTOP, ready=False, script=STEP_PACE, motion="reduce")
     expect(other.locator(".what-if h2")).to_contain_text("N = 4")
     read_until(other, "document.querySelector('.caption-words').textContent.includes('copies 42 to')")
     expect(other.locator(".row-server .row-value")).to_have_text(["42"] * 4)

@@ -7,7 +7,6 @@ from tests.browser.conftest import Room
 from tests.browser.hands import Hands
 from tests.browser.held import CONTEXT, PLAYHEAD, crash, on_lesson, on_room, tell_to_the_end
 from tests.browser.pages import (
-    QUIET,
     choose,
     from_menu,
     large_button,
@@ -83,7 +82,7 @@ def test_a_class_predicts_with_a_clicker(open_page, served):
 
 def test_ask_me_first(open_page, served):
     room = served.make(protocol="raft", time=1_000_000)
-    page = open_page(f"/rooms/{room['id']}#driver={room['token']}", LAPTOP, script=QUIET, motion="reduce")
+    page = open_page(f"/rooms/{room['id']}#driver={room['token']}", LAPTOP, motion="reduce")
     from_menu(page, "Ask me first")
     page.locator(".ask-first").wait_for(state="attached")
     page.get_by_role("button", name="Crash the leader", exact=True).click()
@@ -155,7 +154,7 @@ def seen(page, *selectors):
 @pytest.mark.slow
 def test_a_prediction_shows_its_question_then_its_story_then_its_reason(open_page, served):
     held = on_room(open_page, Room(served, services=["2pc"]))
-    lead, wall, ada = held.lead, held.projector(), held.phone("Ada", script=QUIET)
+    lead, wall, ada = held.lead, held.projector(), held.phone("Ada")
     parts = (".k-given", ".k-why", ".caption-words")
     crash(lead, "n2")
     lead.get_by_role("button", name="Let the class predict").first.click()
@@ -183,7 +182,7 @@ def test_a_prediction_shows_its_question_then_its_story_then_its_reason(open_pag
 @pytest.mark.slow
 def test_the_sides_are_counted_only_after_the_vote(open_page, served):
     held = on_room(open_page, Room(served, services=["raft"]))
-    lead, wall, ada = held.lead, held.projector(), held.phone("Ada", script=QUIET)
+    lead, wall, ada = held.lead, held.projector(), held.phone("Ada")
     counts = wall.locator(".wall-sides, .label-majority")
     large_button(lead, "cut").click()
     expect(wall.locator(".caption-words:visible")).to_contain_text("partition")
@@ -205,7 +204,7 @@ def test_a_small_phone_shows_the_logs_beside_a_question(open_page, served):
     room = Room(served, services=["raft"])
     room.command("partition n5 | n1 n2 n3 n4")
     held = on_room(open_page, room, after=1_000_000)
-    lead, ada = held.lead, held.phone("Ada", script=QUIET)
+    lead, ada = held.lead, held.phone("Ada")
     ada.set_viewport_size({"width": 360, "height": 540})
     crash(lead, "n2")
     lead.get_by_role("button", name="Let the class predict").first.click()
@@ -245,7 +244,7 @@ def test_a_detour_counts_a_candidates_votes_once(open_page, served):
     made = served.make(protocol="raft", time=1_000_000)
     room.id, room.token = made["id"], made["token"]
     held = on_room(open_page, room)
-    lead, wall = held.lead, held.projector(script=QUIET)
+    lead, wall = held.lead, held.projector()
     large_button(lead, "crash-leader").click()
     expect(lead.get_by_role("button", name="Let the class predict").first).to_be_visible()
     lead.locator('[data-action="story.go"]').click()

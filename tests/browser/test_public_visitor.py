@@ -9,7 +9,7 @@ from playwright.sync_api import Browser, Locator, expect
 
 from app.rooms.room import Room
 from tests.browser.conftest import TICKS, OpenPage
-from tests.browser.pages import QUIET, Pages, in_header, large_button, show_me, skip_to_result
+from tests.browser.pages import Pages, in_header, large_button, show_me, skip_to_result
 from tests.browser.sizes import LAPTOP, PHONE, Size
 from tests.serving import Served, serving
 
@@ -78,7 +78,7 @@ JOURNEYS = [
 def test_a_press_is_told_to_its_end_in_an_own_copy(
     open_page: OpenPage, served: Served, tab: str, size: Size, button: str, result: str
 ) -> None:
-    page = open_page("/live", size, script=QUIET)
+    page = open_page("/live", size)
     in_header(page, f'.lens-tab:text-is("{tab.removeprefix("Multi-")}")').click()
     if tab == "Multi-Paxos":
         show_me(page, "variant").click()

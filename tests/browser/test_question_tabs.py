@@ -5,7 +5,7 @@ import re
 from playwright.sync_api import Page, expect
 
 from tests.browser.hands import STEP_PACE, Hands
-from tests.browser.pages import QUIET, from_menu
+from tests.browser.pages import from_menu
 from tests.browser.sizes import LAPTOP
 
 TRANSFER = re.compile("What if .*transfer.*n1 crashes")
@@ -27,7 +27,7 @@ def shared_link(page: Page) -> str:
 
 def test_a_question_waits_on_its_tab_and_is_neither_asked_nor_shared_on_another(open_page, served):
     def visit(address: str) -> Hands:
-        return Hands(open_page(address, LAPTOP, script=QUIET + STEP_PACE, motion="reduce"))
+        return Hands(open_page(address, LAPTOP, script=STEP_PACE, motion="reduce"))
 
     author = visit("/live?show=2pc")
     page = author.page

@@ -15,7 +15,6 @@ from tests.browser.lasting import room_at
 from tests.browser.pages import (
     DETAILS_ON,
     FIRST_ACTION,
-    QUIET,
     barriers,
     choose_tab,
     drawn,
@@ -48,7 +47,7 @@ CUT_OFF = """[...document.querySelectorAll(
 
 def open_quiet(open_page: OpenPage, room: Room, query: str = "", **options: Any) -> Page:
     address = room.driver.replace("#", f"{query}#")
-    return open_page(address, **{"size": LAPTOP, "script": QUIET} | options)
+    return open_page(address, **{"size": LAPTOP} | options)
 
 
 def side_by_side(page: Page) -> None:
@@ -62,7 +61,7 @@ def zookeeper(served: Served) -> Room:
 
 
 def test_a_room_begins_quiet_and_details_are_remembered(open_page: OpenPage) -> None:
-    page = open_page("/live", LAPTOP, script=QUIET)
+    page = open_page("/live", LAPTOP)
     expect(page.locator(".invitation").first).to_be_visible()
     report_over(17, "controls", page.evaluate(CONTROLS))
     assert not re.search("transport|details|panels", page.evaluate(LOADED))
@@ -142,7 +141,7 @@ def test_a_broken_law_is_shown_in_the_quiet_view(open_page: OpenPage, served: Se
     made = served.make(scenario="broadcast-ignores-positions")
     room = served.hub.rooms[made["id"]]
     served.inside(lambda: room.tree.current.timeline.advance(2_000_000))
-    page = open_page(made["url"], LAPTOP, script=QUIET)
+    page = open_page(made["url"], LAPTOP)
     expect(page.locator(".chip.laws")).to_contain_text("is broken")
     expect(page.locator(".chip.laws")).to_be_visible()
 
@@ -175,7 +174,7 @@ def test_start_over_gives_a_fresh_cluster(open_page: OpenPage, served: Served) -
 @pytest.mark.slow
 @pytest.mark.parametrize("size", [LAPTOP, PHONE])
 def test_ones_own_copy_says_so_and_leads_back(open_page: OpenPage, size: tuple[int, int]) -> None:
-    page = open_page("/live?show=raft", size, script=QUIET)
+    page = open_page("/live?show=raft", size)
     back, tab = (
         page.locator(".own-copy summary"),
         page.locator(":is(.lens-tab.on, #where):visible"),
@@ -196,7 +195,7 @@ def test_ones_own_copy_says_so_and_leads_back(open_page: OpenPage, size: tuple[i
 
 @pytest.mark.slow
 def test_a_reloaded_own_copy_does_not_begin_with_the_shared_picture(open_page: OpenPage) -> None:
-    page = open_page("/live?show=raft", script=QUIET)
+    page = open_page("/live?show=raft")
     take_fresh_copy(page)
     page.route("**/room-main*", lambda route: route.fulfill(body="", content_type="text/javascript"))
     page.reload()
@@ -385,7 +384,7 @@ def test_on_a_phone_the_two_choices_of_a_pair_share_a_line(open_page: OpenPage, 
 
 @pytest.mark.slow
 def test_on_a_phone_a_visitor_creates_a_znode_under_the_figure(open_page: OpenPage, served: Served) -> None:
-    page = open_page(zookeeper(served).viewer + "?open=sheet", PHONE, script=QUIET)
+    page = open_page(zookeeper(served).viewer + "?open=sheet", PHONE)
     page.get_by_role("button", name="New znode").click()
     page.locator("dialog[open] input").first.fill("mine")
     page.keyboard.press("Enter")
@@ -526,7 +525,7 @@ def test_details_add_a_messages_real_name(open_page: OpenPage, served: Served) -
     room.command("restart n1")
     room.command("hold every RequestVote n1 -> n2")  # outside a story, only a held message has words
     room.command("timeout n1 election")
-    page = open_quiet(open_page, room, script=QUIET + PAINTED)
+    page = open_quiet(open_page, room, script=PAINTED)
     expect(page.locator(".flight-words")).to_contain_text("vote for me")
     expect(page.locator(".flight-words")).not_to_contain_text("RequestVote")
     switch_details(page)

@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import PHONE, PROJECTOR, WIDE, OpenPage, Room
-from tests.browser.pages import QUIET, barriers, check_looks, show_me
+from tests.browser.pages import barriers, check_looks, show_me
 from tests.browser.sizes import LAPTOP
 from tests.serving import Served
 
@@ -63,7 +63,7 @@ def test_a_rare_outage_is_not_called_impossible(open_page: OpenPage) -> None:
 
 
 def test_a_rooms_setting_goes_to_the_calculator_and_back(open_page: OpenPage, served: Served) -> None:
-    page = open_page(Room(served, services=["quorum", "raft"], nodes=5).driver, script=QUIET)
+    page = open_page(Room(served, services=["quorum", "raft"], nodes=5).driver)
     for name, shown in (("Lower W", "W=1"), ("Raise N", "N=4"), ("Raise R", "R=3")):
         page.get_by_role("button", name=name).click()
         expect(page.locator(".pg-steppers")).to_contain_text(shown)

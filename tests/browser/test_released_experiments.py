@@ -7,7 +7,6 @@ from playwright.sync_api import expect
 
 from tests.browser.hands import STEP_PACE, Hands
 from tests.browser.held import CONTEXT
-from tests.browser.pages import QUIET
 from tests.browser.sizes import LAPTOP
 from tests.released.stored import EXPERIMENTS, HERE
 from tests.sweeping import sampled
@@ -22,7 +21,7 @@ REWORDED = {
 
 @pytest.mark.parametrize("service", sampled(SHARED, 1))
 def test_a_link_tells_its_experiment(open_page, service):
-    reader = Hands(open_page(SHARED[service]["link"], LAPTOP, script=QUIET + STEP_PACE))
+    reader = Hands(open_page(SHARED[service]["link"], LAPTOP, script=STEP_PACE))
     ending = REWORDED.get(SHARED[service]["ending"], SHARED[service]["ending"])
     if ending not in " ".join(reader.story()):
         reader.next.click()  # the last answer is still in flight
@@ -74,7 +73,7 @@ def go_on_from_the_marks(reader, pose):
 @pytest.mark.parametrize("name", sampled(EXPERIMENTS, ["raft-other-ending", "znodes-before", "zab-after"]))
 def test_a_link_of_any_tab_opens_whole_and_ends_as_it_did(open_page, served, name):
     was = EXPERIMENTS[name]
-    page = open_page(was["link"], LAPTOP, ready=False, script=QUIET + STEP_PACE, motion="reduce")
+    page = open_page(was["link"], LAPTOP, ready=False, script=STEP_PACE, motion="reduce")
     reader = Hands(page)
     expect(page.locator(".what-if h2")).to_contain_text(was["title"] if was["reworded"] else "What if")
     assert page.evaluate(f"{CONTEXT}.linked.shared.actions.map(it => it.seq)") == [

@@ -13,7 +13,7 @@ from playwright.sync_api import Page, expect
 from app import __version__
 from tests.browser.conftest import PHONE, OpenPage
 from tests.browser.lasting import room_at
-from tests.browser.pages import QUIET, barriers, from_menu, in_header, skip_to_result
+from tests.browser.pages import barriers, from_menu, in_header, skip_to_result
 from tests.browser.shop import rest
 from tests.serving import Served, serving
 
@@ -62,7 +62,7 @@ def test_a_lesson_is_reported_at_its_sentence(open_page: OpenPage) -> None:
 @pytest.mark.slow
 def test_a_story_is_reported_without_its_room(open_page: OpenPage, served: Served) -> None:
     room = room_at(served, 1000, playing=True, services=["raft"], nodes=5)
-    page = open_page(room.driver.replace("#", "?key=SECRET#"), script=QUIET)
+    page = open_page(room.driver.replace("#", "?key=SECRET#"))
     page.get_by_role("button", name="Crash the leader", exact=True).click()
     expect(page.locator(".node.crashed")).to_have_count(1)
     skip_to_result(page)

@@ -4,13 +4,10 @@ from playwright.sync_api import expect
 
 from app.texts import catalogue
 from tests.browser.hands import STEP_PACE, Hands
-from tests.browser.pages import QUIET
 
 
 def enter(open_page, service: str, size=(1366, 640), **options) -> Hands:
-    hands = Hands(
-        open_page(f"/live?show={service}", size, script=QUIET + STEP_PACE, motion="reduce", **options)
-    )
+    hands = Hands(open_page(f"/live?show={service}", size, script=STEP_PACE, motion="reduce", **options))
     hands.start_over()
     return hands
 

@@ -8,7 +8,7 @@ from PIL import Image
 from playwright.sync_api import Page, expect
 
 from tests.browser.hands import STEP_PACE, Hands
-from tests.browser.pages import QUIET, from_menu
+from tests.browser.pages import from_menu
 from tests.browser.sizes import LAPTOP
 from tests.browser.test_sharing import TEXTS, saved
 
@@ -42,7 +42,7 @@ CHANGED_SHARE = """async ([data, seconds]) => {
 @pytest.fixture
 def dialog(open_page) -> Page:
     """Shares a write, with all forms in sight."""
-    hands = Hands(open_page("/live?show=raft", LAPTOP, script=QUIET + STEP_PACE + SPY))
+    hands = Hands(open_page("/live?show=raft", LAPTOP, script=STEP_PACE + SPY))
     hands.start_over()
     hands.press("write")
     hands.begun()

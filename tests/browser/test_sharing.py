@@ -10,7 +10,7 @@ from app.sim.trace import encode
 from app.texts import catalogue
 from app.web.experiment_links import read_experiment
 from tests.browser.hands import STEP_PACE, Hands
-from tests.browser.pages import QUIET, from_menu, skip_to_result
+from tests.browser.pages import from_menu, skip_to_result
 from tests.browser.sizes import LAPTOP, PHONE
 from tests.browser.test_class_endings import LINKS
 
@@ -27,7 +27,7 @@ STOP = re.compile(
 @pytest.fixture
 def author(open_page) -> Hands:
     """Has arranged the guide's example, and has not gone on."""
-    hands = Hands(open_page("/live?show=raft", LAPTOP, script=QUIET + STEP_PACE, motion="reduce"))
+    hands = Hands(open_page("/live?show=raft", LAPTOP, script=STEP_PACE, motion="reduce"))
     hands.start_over()
     hands.press("write")
     hands.stop_at("store x")
@@ -41,7 +41,7 @@ def author(open_page) -> Hands:
 def read(open_page, served):
     def read(link: str, size=LAPTOP, **options) -> Hands:
         address = link.removeprefix(served.address)
-        return Hands(open_page(address, size, script=QUIET + STEP_PACE, motion="reduce", **options))
+        return Hands(open_page(address, size, script=STEP_PACE, motion="reduce", **options))
 
     return read
 
@@ -167,7 +167,7 @@ def test_a_questions_frame_ends_at_its_marks_in_the_readers_language(author, ope
 @pytest.mark.slow
 def test_a_whole_run_fits_a_frame_and_a_press_meanwhile_waits_its_turn(open_page, served):
     link = f"/open?show=raft#e={LINKS['raft: a timer as an action of its own']}"
-    page = open_page(link, LAPTOP, script=QUIET + STEP_PACE, motion="reduce")
+    page = open_page(link, LAPTOP, script=STEP_PACE, motion="reduce")
     story = [it for it in Hands(page).story() if not STOP.fullmatch(it)]
     from_menu(page, "Share")
     page.get_by_text(TEXTS["share.more"]).click()
@@ -181,7 +181,7 @@ def test_a_whole_run_fits_a_frame_and_a_press_meanwhile_waits_its_turn(open_page
 
 @pytest.mark.slow
 def test_requests_on_two_tabs_are_both_told_and_a_question_stands_alone(open_page, read):
-    hands = Hands(open_page("/live?show=raft", LAPTOP, script=QUIET + STEP_PACE, motion="reduce"))
+    hands = Hands(open_page("/live?show=raft", LAPTOP, script=STEP_PACE, motion="reduce"))
     page = hands.page
     hands.start_over()
     hands.press("write")
@@ -216,7 +216,7 @@ def test_requests_on_two_tabs_are_both_told_and_a_question_stands_alone(open_pag
 def test_a_tab_with_its_own_picture_has_it_in_every_form(open_page, served, tmp_path, tab, presses, picture):
     def visit(address: str, size=LAPTOP) -> Page:
         address = address.removeprefix(served.address).replace("&amp;", "&")
-        return open_page(address, size, ready=False, script=QUIET + STEP_PACE, motion="reduce")
+        return open_page(address, size, ready=False, script=STEP_PACE, motion="reduce")
 
     author, story = Hands(visit(f"/live?show={tab}")), [""]
     page = author.page

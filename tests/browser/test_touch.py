@@ -9,7 +9,7 @@ from tests.browser.conftest import PHONE, OpenPage, Room
 from tests.browser.fingers import ON_A_PHONE, Fingers, middle
 from tests.browser.held import PLAYHEAD
 from tests.browser.lasting import room_at
-from tests.browser.pages import QUIET, drawn, open_layers
+from tests.browser.pages import drawn, open_layers
 from tests.serving import Served
 
 NOTE_ACTIONS = """() => {
@@ -38,7 +38,7 @@ def room(served: Served) -> Room:
 
 @pytest.fixture
 def phone(open_page: OpenPage, room: Room) -> Page:
-    page = open_page(room.driver, PHONE, script=QUIET, **ON_A_PHONE)
+    page = open_page(room.driver, PHONE, **ON_A_PHONE)
     page.evaluate(NOTE_ACTIONS)
     page.evaluate(HOLD_TIMERS)
     return page

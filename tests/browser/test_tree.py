@@ -15,7 +15,7 @@ from tests.browser.conftest import OpenPage
 from tests.browser.held import on_lesson
 from tests.browser.lasting import Room, room_at
 from tests.browser.moves import address_of
-from tests.browser.pages import QUIET, barriers
+from tests.browser.pages import barriers
 from tests.browser.sizes import LAPTOP, PHONE
 from tests.serving import Served
 from tests.zookeeper.live import live
@@ -41,7 +41,7 @@ def forgetful_room(served: Served, ms: int, playing: bool) -> Room:
 def test_a_visitor_types_opens_a_znode_and_sees_how_the_servers_agreed(
     open_page: OpenPage, served: Served
 ) -> None:
-    page = open_page(forgetful_room(served, 2500, playing=True).viewer, LAPTOP, script=QUIET)
+    page = open_page(forgetful_room(served, 2500, playing=True).viewer, LAPTOP)
     expect(page.locator(".to-summary")).to_have_attribute("href", "/topics/zab")
     page.locator(".lens-tabs").get_by_role("button", name="Znodes").click()
     expect(page.locator(".to-summary")).to_have_attribute("href", "/topics/zookeeper")
@@ -99,12 +99,12 @@ def test_the_guides_program_queues_and_a_killed_holder_hands_over(browser: Brows
     ("query", "tab"), [("show=zookeeper", "ZAB"), ("show=zookeeper&open=sheet", "Znodes")]
 )
 def test_released_links_open_what_they_meant(open_page: OpenPage, query: str, tab: str) -> None:
-    expect(open_page(f"/live?{query}", LAPTOP, script=QUIET).locator(".lens-tab.on")).to_have_text(tab)
+    expect(open_page(f"/live?{query}", LAPTOP).locator(".lens-tab.on")).to_have_text(tab)
 
 
 @pytest.mark.slow
 def test_a_challenge_is_told_in_the_trees_sentences(open_page: OpenPage, served: Served) -> None:
-    page = open_page(address_of(served, "zk-lock/past"), LAPTOP, script=QUIET)
+    page = open_page(address_of(served, "zk-lock/past"), LAPTOP)
     expect(page.locator(".lm")).to_have_attribute("data-state", "open")
     page.locator('[data-move="c4"]').click()
     expect(page.locator(".caption-words")).to_contain_text("ZooKeeper deletes its ephemeral znode")
@@ -158,7 +158,7 @@ def test_three_shells_fit_on_a_wall(open_page: OpenPage, served: Served) -> None
 
 @pytest.mark.slow
 def test_a_detour_from_a_lesson_keeps_the_tree(open_page: OpenPage) -> None:
-    page = open_page("/lessons/zk-lock#middle", PHONE, script=QUIET)
+    page = open_page("/lessons/zk-lock#middle", PHONE)
     expect(page.locator(".zt-owned")).to_have_count(5)
     page.get_by_role("button", name="Try it").click()
     expect(page.locator(".zt-search")).to_be_visible()
@@ -172,7 +172,7 @@ def test_a_detour_from_a_lesson_keeps_the_tree(open_page: OpenPage) -> None:
 def test_the_ring_seats_the_client_that_a_sentence_names(open_page: OpenPage, served: Served) -> None:
     script = [{"at": "600ms", "do": ["tell c5 zk 'create /a'"]}]
     room = room_at(served, 1500, playing=True, services=["zookeeper"], nodes=3, clients=5, script=script)
-    page = open_page(room.driver, LAPTOP, script=QUIET)
+    page = open_page(room.driver, LAPTOP)
     page.locator('#stage .node[data-node="n2"]').click()
     expect(page.locator(".caption-words")).to_contain_text("c5 reconnects")
     expect(page.locator('#stage [data-node="c5"]').first).to_be_visible()
@@ -180,7 +180,7 @@ def test_the_ring_seats_the_client_that_a_sentence_names(open_page: OpenPage, se
 
 @pytest.mark.slow
 def test_what_is_typed_while_the_shell_loads_reaches_its_prompt(open_page: OpenPage, served: Served) -> None:
-    page = open_page(forgetful_room(served, 2500, playing=True).viewer + TREE, LAPTOP, script=QUIET)
+    page = open_page(forgetful_room(served, 2500, playing=True).viewer + TREE, LAPTOP)
     page.locator('[data-opens="shell"]').evaluate("""button => {
         button.click();
         for (const key of [...'get /old', 'Enter', ...'ls /'])

@@ -11,7 +11,7 @@ from playwright.sync_api import Browser, Page, expect
 from tests.browser.conftest import OpenPage
 from tests.browser.hands import take_fresh_copy
 from tests.browser.lasting import Room, room_at
-from tests.browser.pages import QUIET, barriers, dress, large_button
+from tests.browser.pages import barriers, dress, large_button
 from tests.browser.sizes import LAPTOP
 from tests.browser.test_tree import TREE, forgetful_room, znode
 from tests.browser.test_zookeeper import ANYONE, CALM, find, row
@@ -35,7 +35,7 @@ def visit(open_page: OpenPage, served: Served, *commands: str, clients: int = 1)
     script = [{"at": f"{1500 + 400 * i}ms", "do": [it]} for i, it in enumerate(commands)]
     config = {"services": ["zookeeper"], "nodes": 3, "clients": clients, "script": script, "options": CALM}
     room = room_at(served, 2500 + 400 * len(commands), playing=True, speed=1, **config)
-    return room, open_page(room.driver.replace("#", f"{TREE}#"), LAPTOP, script=QUIET, motion="reduce")
+    return room, open_page(room.driver.replace("#", f"{TREE}#"), LAPTOP, motion="reduce")
 
 
 @pytest.mark.ci
@@ -74,7 +74,7 @@ def test_a_znode_is_created_and_shows_its_stat_without_tools(open_page: OpenPage
 @pytest.mark.slow
 def test_a_client_that_has_released_the_lock_leaves(open_page: OpenPage, served: Served) -> None:
     room = room_at(served, 2500, playing=True, services=["zookeeper"], nodes=3, options=CALM)
-    page = open_page(room.driver.replace("#", f"{TREE}#"), LAPTOP, script=QUIET)
+    page = open_page(room.driver.replace("#", f"{TREE}#"), LAPTOP)
     for count in (1, 2, 3):
         page.get_by_role("button", name="Queue for the lock").click()
         expect(page.locator(".zt-owned")).to_have_count(count)
@@ -163,7 +163,6 @@ def test_undo_after_start_over_keeps_the_folds(open_page: OpenPage, served: Serv
 @pytest.mark.slow
 def test_a_real_session_keeps_its_name_and_colour_and_a_copy_says_where_it_is(browser: Browser) -> None:
     with live(speed=0.02) as room, browser.new_page() as page:
-        page.add_init_script(QUIET)
         page.goto(f"{room.served.address}/live{TREE}")
         expect(page.locator(".zt-address")).to_contain_text(f"127.0.0.1:{room.served.zookeeper['n1'][1]}")
         client = room.client(timeout=30.0)
@@ -194,7 +193,7 @@ def test_a_real_session_keeps_its_name_and_colour_and_a_copy_says_where_it_is(br
 
 @pytest.mark.slow
 def test_the_last_whole_tree_stays_while_a_gap_is_filled(open_page: OpenPage, served: Served) -> None:
-    page = open_page(forgetful_room(served, 6000, playing=False).viewer + TREE, LAPTOP, script=QUIET)
+    page = open_page(forgetful_room(served, 6000, playing=False).viewer + TREE, LAPTOP)
     expect(znode(page, "/old")).to_contain_text("kept")
     page.route("**/znodes/outline?**", lambda route: route.fulfill(json={}))
     page.evaluate("""() => {

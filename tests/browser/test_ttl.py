@@ -6,13 +6,12 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.hands import Hands
-from tests.browser.pages import QUIET
 from tests.browser.sizes import LAPTOP
 
 
 @pytest.mark.parametrize("ttl_ms", [3000, pytest.param(20_000, marks=pytest.mark.slow)])
 def test_the_time_left_passes_and_can_be_skipped(open_page, ttl_ms):
-    hands = Hands(open_page("/live?show=zookeeper&picture=tree", LAPTOP, script=QUIET))
+    hands = Hands(open_page("/live?show=zookeeper&picture=tree", LAPTOP))
     page, what = hands.page, hands.page.locator(".z-what")
     hands.start_over()
     page.locator('[data-opens="shell"]').click()

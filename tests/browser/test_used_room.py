@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import OpenPage
-from tests.browser.pages import QUIET, show_me
+from tests.browser.pages import show_me
 from tests.browser.sizes import PHONE
 from tests.serving import Served
 
@@ -21,7 +21,7 @@ def room(make_room, served: Served):
 
 @pytest.mark.slow
 def test_an_old_violation_is_a_link_and_its_causes_are_fetched(open_page: OpenPage, room) -> None:
-    page = open_page(room.driver, PHONE, script=QUIET)
+    page = open_page(room.driver, PHONE)
     expect(page.locator(".cell", has_text="no preCommit")).to_have_count(3)
     expect(page.locator("#stage.broken")).to_have_count(0)
     expect(show_me(page, "page.compareOwn")).to_be_visible()

@@ -8,7 +8,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from app.texts import catalogue
 from tests.browser.conftest import OpenPage
-from tests.browser.pages import QUIET, show
+from tests.browser.pages import show
 from tests.browser.sizes import LAPTOP
 from tests.browser.test_tree import TREE, znode
 from tests.browser.test_tree_browsing import creating, visit
@@ -70,7 +70,7 @@ def test_a_refusal_ends_with_the_next_line_of_the_shell(open_page: OpenPage, ser
 
 def test_a_protected_znode_has_a_padlock_and_data_for_drivers(open_page: OpenPage, served: Served) -> None:
     room, driver = visit(open_page, served, PROTECT)
-    viewer = open_page(room.viewer + TREE, LAPTOP, script=QUIET, motion="reduce")
+    viewer = open_page(room.viewer + TREE, LAPTOP, motion="reduce")
     for page in (driver, viewer):
         expect(znode(page, "/secret").locator(".zt-padlock")).to_be_visible()
         expect(znode(page, "/secret")).not_to_contain_text("hidden")
