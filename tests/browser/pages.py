@@ -14,6 +14,7 @@ from typing import Any
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, CDPSession, Locator, Page, expect
 
+from app.texts import Lang, full_catalogue
 from tests.serving import PATIENCE
 
 PATIENCE_MS = 1000 * PATIENCE
@@ -148,11 +149,31 @@ class Pages:
         self._free[self._kind[page]].append(page)
 
 
+def text_of(key: str, lang: Lang = "en", **values: object) -> str:
+    """Return a text of the catalogue with these values in it. For one with plural forms, use `like`."""
+    return full_catalogue(lang)[key].format(**values)
+
+
+def like(key: str, lang: Lang = "en", **values: object) -> re.Pattern[str]:
+    """Return a pattern for a text of the catalogue. A place that has no value here matches anything."""
+    parts = re.split(r"\{(.*?)\}", full_catalogue(lang)[key])
+    parts[::2] = [r"\s+".join(map(re.escape, re.split(r"\s+", words))) for words in parts[::2]]
+    parts[1::2] = [re.escape(str(values[name])) if name in values else ".*?" for name in parts[1::2]]
+    return re.compile("".join(parts))
+
+
+def centre(page: Page, node: str) -> tuple[float, float]:
+    """Return the middle of a server's disc, in any picture."""
+    box = page.locator(f'.node[data-node="{node}"] .body').bounding_box()
+    assert box
+    return box["x"] + box["width"] / 2, box["y"] + box["height"] / 2
+
+
 LAYERS = {"panel": "p", "diagram": "d", "tools": "o"}
 
 
 def open_layers(page: Page, *names: str) -> Page:
-    """Opens what a room shows only when it is asked for, by its keys: these layers, or all."""
+    """Open these layers, or all, by their keys. The diagram and the tools also switch *Details* on."""
     page.wait_for_selector(".ready .node")
     for name in names or LAYERS:
         page.keyboard.press(LAYERS[name])
@@ -191,6 +212,15 @@ def from_menu(page: Page, name: str) -> None:
     """Choose an entry of the header's menu."""
     page.locator(".menu-button").click()
     page.locator(".site-menu").get_by_role("button", name=name, exact=True).click()
+
+
+def share(page: Page) -> None:
+    """Press *Share*. A phone has it in the menu."""
+    page.locator(".share").wait_for(state="attached")
+    if page.locator(".share").is_visible():
+        page.locator(".share").click()
+    else:
+        from_menu(page, text_of("actions.export"))
 
 
 def switch_details(page: Page) -> None:

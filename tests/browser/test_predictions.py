@@ -11,7 +11,7 @@ from tests.browser.pages import (
     from_menu,
     large_button,
     skip_to_result,
-    switch_details,
+    text_of,
 )
 from tests.browser.sizes import LAPTOP, viewport
 from tests.browser.spoken import LISTENING, wait_to_hear
@@ -25,7 +25,6 @@ CONTROLS = """() => [...document.querySelectorAll('a[href], button, input, selec
 
 def quieten(lead):
     lead.set_viewport_size(viewport(LAPTOP))
-    switch_details(lead)
 
 
 def expect_quiet(lead):
@@ -41,7 +40,7 @@ def test_a_class_predicts_with_a_clicker(open_page, served):
     expect(wall.locator(".k-caption")).to_contain_text("Each heartbeat restarts")
     held.together(lead, wall, ada)
     crash(lead, "n3")
-    expect(lead.get_by_role("button", name="Let the class predict").first).to_be_visible()
+    expect(lead.get_by_role("button", name=text_of("class.predict.ask")).first).to_be_visible()
 
     wall.keyboard.press("PageDown")
     expect(wall.locator(".k-question")).to_have_text(
@@ -55,13 +54,13 @@ def test_a_class_predicts_with_a_clicker(open_page, served):
     expect_quiet(lead)
     for key in (" ", ">", "."):
         lead.keyboard.press(key)
-    expect(lead.get_by_text("Reveal the answer first.").first).to_be_visible()
+    expect(lead.get_by_text(text_of("story.why.asking")).first).to_be_visible()
     assert len(held.branch.story.steps) == 1
 
     wall.keyboard.press("PageDown")
     expect(wall.locator(".k-results")).to_be_visible()
     expect(wall.locator(".k-results .right, .k-why, .k-detour")).to_have_count(0)
-    expect(lead.locator(".k-next .primary")).to_have_text("Next sentence")
+    expect(lead.locator(".k-next .primary")).to_have_text(text_of("story.go"))
     assert len(held.branch.story.steps) == 1  # the votes have their own moment
     wall.keyboard.press("PageDown")
     expect(wall.locator(".caption-words:visible")).to_contain_text("timer runs out")
@@ -69,12 +68,12 @@ def test_a_class_predicts_with_a_clicker(open_page, served):
     expect_quiet(lead)
 
     tell_to_the_end(lead)
-    expect(wall.locator(".k-results .right")).to_contain_text("Another server")
+    expect(wall.locator(".k-results .right")).to_contain_text(text_of("predict.choice.new-leader"))
     expect(ada.locator(".k-verdict.right")).to_be_visible()
     assert held.session.state.questions[-1].mark_of("p1") == "right"
     wall.keyboard.press("PageDown")
     expect(wall.locator(".k-why")).to_contain_text("That majority elects a leader.")
-    expect(lead.locator(".k-next .primary")).to_have_text("Back to the lesson")
+    expect(lead.locator(".k-next .primary")).to_have_text(text_of("class.detour.lesson"))
     wall.keyboard.press("PageDown")
     expect(wall.locator(".k-detour")).to_have_count(0)
     expect(wall.locator(".k-question")).to_have_count(0)
@@ -83,11 +82,11 @@ def test_a_class_predicts_with_a_clicker(open_page, served):
 def test_ask_me_first(open_page, served):
     room = served.make(protocol="raft", time=1_000_000)
     page = open_page(f"/rooms/{room['id']}#driver={room['token']}", LAPTOP, motion="reduce")
-    from_menu(page, "Ask me first")
+    from_menu(page, text_of("story.ask"))
     page.locator(".ask-first").wait_for(state="attached")
-    page.get_by_role("button", name="Crash the leader", exact=True).click()
+    page.get_by_role("button", name=text_of("invitation.crash-leader"), exact=True).click()
     expect(page.locator(".ask-first")).to_contain_text("Who will lead a majority now?")
-    page.get_by_role("button", name="No server").click()
+    page.get_by_role("button", name=text_of("predict.choice.no-leader")).click()
     expect(page.locator(".ask-first")).to_be_hidden()
     skip_to_result(page)
     expect(page.locator(".ask-first")).to_contain_text("The answer is “Another server”.")
@@ -104,7 +103,7 @@ def test_a_predicted_election_is_shown_though_the_lessons_timers_are_long(open_p
     expect(lead.locator(".k-caption")).to_contain_text("The logs are equal")
     expect(lead.locator(".node.leads")).to_have_count(1)
     crash(lead, "n1")
-    for name in ("Let the class predict", "Reveal", "Next sentence"):
+    for name in (text_of("class.predict.ask"), text_of("class.ask.reveal"), text_of("story.go")):
         lead.get_by_role("button", name=name, exact=True).first.click()
     expect(lead.locator(".node.leads:not(.crashed)")).to_have_count(1)
 
@@ -125,9 +124,9 @@ def test_a_detour_is_about_the_lessons_open_request(open_page, served, step, vic
     lead = held.lead
     expect(lead.locator("#k-lesson")).to_be_visible()
     crash(lead, victim)
-    lead.get_by_role("button", name="Let the class predict").first.click()
+    lead.get_by_role("button", name=text_of("class.predict.ask")).first.click()
     expect(lead.locator(".k-question")).to_contain_text(question)
-    lead.get_by_role("button", name="Reveal").first.click()
+    lead.get_by_role("button", name=text_of("class.ask.reveal")).first.click()
     skip_to_result(lead)
     expect(lead.locator(".caption-words:visible")).to_contain_text(ending)
 
@@ -137,10 +136,10 @@ def test_a_crashed_leaders_answer_was_sent_before_the_crash(open_page, served):
     lead = on_lesson(open_page, served, "raft-replication", "answer").lead
     expect(lead.locator("#k-lesson")).to_be_visible()
     crash(lead, "n1")
-    for name in ("Let the class predict", "Reveal", "Next sentence"):
+    for name in (text_of("class.predict.ask"), text_of("class.ask.reveal"), text_of("story.go")):
         lead.get_by_role("button", name=name, exact=True).first.click()
     expect(lead.locator(".caption-words:visible")).to_contain_text("still in flight")
-    lead.get_by_role("button", name="Next sentence", exact=True).first.click()
+    lead.get_by_role("button", name=text_of("story.go"), exact=True).first.click()
     expect(lead.locator(".caption-words:visible")).to_contain_text("sent its answer before it crashed")
 
 
@@ -157,7 +156,7 @@ def test_a_prediction_shows_its_question_then_its_story_then_its_reason(open_pag
     lead, wall, ada = held.lead, held.projector(), held.phone("Ada")
     parts = (".k-given", ".k-why", ".caption-words")
     crash(lead, "n2")
-    lead.get_by_role("button", name="Let the class predict").first.click()
+    lead.get_by_role("button", name=text_of("class.predict.ask")).first.click()
     expect(wall.locator(".k-given")).to_contain_text("n2 is down.")
     assert seen(wall, *parts) == [".k-given"]
     expect(ada.locator("#stage svg").get_by_text("account A")).to_be_visible()
@@ -166,7 +165,7 @@ def test_a_prediction_shows_its_question_then_its_story_then_its_reason(open_pag
     ada.get_by_role("button", name="Yes").click()
     expect(ada.locator(".k-own")).to_be_visible()
     assert ada.locator("#stage").bounding_box() == pytest.approx(asked_about, abs=3)
-    lead.get_by_role("button", name="Reveal", exact=True).click()
+    lead.get_by_role("button", name=text_of("class.ask.reveal"), exact=True).click()
     expect(ada.locator(".k-tally")).to_be_visible()
     lead.keyboard.press("PageDown")
     expect(wall.locator(".caption-words:visible")).to_contain_text("A transfer needs every participant")
@@ -187,15 +186,15 @@ def test_the_sides_are_counted_only_after_the_vote(open_page, served):
     large_button(lead, "cut").click()
     expect(wall.locator(".caption-words:visible")).to_contain_text("partition")
     expect(counts).to_be_empty()  # they would give the answer away
-    expect(ada.locator(".board-text")).to_contain_text("Partition")
+    expect(ada.locator(".board-text")).to_contain_text(text_of("actions.partition"))
     expect(ada.locator(".label-majority")).to_have_count(0)
-    lead.get_by_role("button", name="Let the class predict").first.click()
-    expect(wall.locator(".k-eyebrow")).to_have_text("Prediction")
+    lead.get_by_role("button", name=text_of("class.predict.ask")).first.click()
+    expect(wall.locator(".k-eyebrow")).to_have_text(text_of("class.prediction"))
     expect(counts).to_be_empty()
 
-    ada.get_by_role("button", name="No server").click()
+    ada.get_by_role("button", name=text_of("predict.choice.no-leader")).click()
     expect(lead.locator(".k-count")).to_contain_text("1 of 1")
-    lead.get_by_role("button", name="Reveal", exact=True).click()
+    lead.get_by_role("button", name=text_of("class.ask.reveal"), exact=True).click()
     expect(counts).to_contain_text("3 of 5")
 
 
@@ -207,7 +206,7 @@ def test_a_small_phone_shows_the_logs_beside_a_question(open_page, served):
     lead, ada = held.lead, held.phone("Ada")
     ada.set_viewport_size({"width": 360, "height": 540})
     crash(lead, "n2")
-    lead.get_by_role("button", name="Let the class predict").first.click()
+    lead.get_by_role("button", name=text_of("class.predict.ask")).first.click()
     expect(ada.locator(".k-ways")).to_be_visible()
     expect(ada.locator("#stage .node.crashed")).to_have_count(1)
     expect(ada.locator(".cell", has_text="no-op").last).to_be_in_viewport(ratio=1)
@@ -217,8 +216,8 @@ def test_a_small_phone_shows_the_logs_beside_a_question(open_page, served):
 @pytest.mark.slow
 def test_a_duel_says_who_wants_which_value(open_page, served):
     held = on_room(open_page, Room(served, services=["paxos"]))
-    held.lead.get_by_role("button", name="Let two propose").click()
-    held.lead.get_by_role("button", name="Let the class predict").first.click()
+    held.lead.get_by_role("button", name=text_of("invitation.duel")).click()
+    held.lead.get_by_role("button", name=text_of("class.predict.ask")).first.click()
     expect(held.lead.locator(".k-question")).to_have_text(
         "Paxos: n1 wants purple. n5 wants blue. Which value can be chosen?"
     )
@@ -246,7 +245,7 @@ def test_a_detour_counts_a_candidates_votes_once(open_page, served):
     held = on_room(open_page, room)
     lead, wall = held.lead, held.projector()
     large_button(lead, "crash-leader").click()
-    expect(lead.get_by_role("button", name="Let the class predict").first).to_be_visible()
+    expect(lead.get_by_role("button", name=text_of("class.predict.ask")).first).to_be_visible()
     lead.locator('[data-action="story.go"]').click()
     expect(lead.locator("#stage .stage-svg")).to_contain_text("has 1 vote")  # with Details
     expect(wall.locator("#stage .rim")).to_have_attribute("data-votes", "1")
@@ -255,7 +254,7 @@ def test_a_detour_counts_a_candidates_votes_once(open_page, served):
 
 def predict_and_reveal(lead):
     """Nobody answers."""
-    for name in ("Let the class predict", "Reveal votes", "Reveal anyway"):
+    for name in (text_of("class.predict.ask"), text_of("class.step.votes"), text_of("class.step.anyway")):
         lead.locator(".k-next").get_by_role("button", name=name).click()
 
 
@@ -264,10 +263,10 @@ def test_a_missed_prediction_is_kept_with_its_reason(open_page, served):
     held = on_room(open_page, Room(served, services=["2pc"]))
     lead, ada = held.lead, held.phone("Ada")
     quieten(lead)
-    lead.get_by_role("button", name="Begin", exact=True).click()
+    lead.get_by_role("button", name=text_of("class.begin"), exact=True).click()
     crash(lead, "n2")
     predict_and_reveal(lead)
-    lead.get_by_role("button", name="End the class").click()
+    lead.get_by_role("button", name=text_of("class.end")).click()
     lead.locator(".danger").click()
     expect(ada.locator(".k-mine").get_by_text("A commit needs every server")).to_be_visible()
 
@@ -278,7 +277,7 @@ def test_a_restarted_coordinator_shows_what_it_had_saved(open_page, served):
     lead, wall = held.lead, held.projector()
     expect(wall.locator("#stage svg").get_by_text("writing")).to_be_visible()
     crash(lead, "n1")
-    expect(lead.get_by_role("button", name="Let the class predict").first).to_be_visible()
+    expect(lead.get_by_role("button", name=text_of("class.predict.ask")).first).to_be_visible()
     Hands(lead).stop()
     lead.locator('[data-node="n1"]').click()
     lead.keyboard.press("PageDown")
@@ -292,7 +291,7 @@ def tell_to_propose(lead, node, value):
     lead.locator(f'[data-node="{node}"]').click(button="right")
     choose(lead, "Tell it: propose")
     lead.locator(".menu-form input").fill(value)
-    lead.get_by_role("button", name="Send", exact=True).click()
+    lead.get_by_role("button", name=text_of("stage.form.send"), exact=True).click()
 
 
 @pytest.mark.slow
@@ -307,16 +306,16 @@ def test_the_ballot_that_was_asked_about_is_played_next(open_page, served):
     crash(lead, "n4")
     predict_and_reveal(lead)
     expect(ada.locator(".k-tally")).to_be_visible()
-    expect(lead.locator(".k-next .primary")).to_have_text("Show it")
+    expect(lead.locator(".k-next .primary")).to_have_text(text_of("class.predict.show"))
     lead.keyboard.press("PageDown")
     expect(lead.locator(".caption-words:visible")).to_contain_text("n5 wants purple")
-    expect(lead.locator(".k-next .primary")).to_have_text("Next sentence")
+    expect(lead.locator(".k-next .primary")).to_have_text(text_of("story.go"))
     expect(lead.locator(".k-no-prediction")).to_have_count(0)
     lead.keyboard.press("PageDown")
     expect(lead.locator(".caption-words:visible")).to_contain_text("n2 reports red, so n5 must propose it")
     tell_to_the_end(lead)
 
-    lead.get_by_role("button", name="Back to the lesson").first.click()
+    lead.get_by_role("button", name=text_of("class.detour.lesson")).first.click()
     expect(lead.locator(".k-caption")).to_contain_text("Next, n3 wants blue.")
     tell_to_propose(lead, "n5", "purple")
     predict_and_reveal(lead)  # it no longer counts as the demonstration, so it gets a question
@@ -329,7 +328,7 @@ def test_a_prediction_leaves_after_its_story_or_with_its_protocol(open_page, ser
     held = on_room(open_page, Room(served, services=["2pc", "raft"]))
     lead, ada = held.lead, held.phone("Ada")
     quieten(lead)
-    lead.get_by_role("button", name="Begin", exact=True).click()
+    lead.get_by_role("button", name=text_of("class.begin"), exact=True).click()
     crash(lead, "n2")
     predict_and_reveal(lead)
     expect(ada.locator(".k-tally")).to_be_visible()
@@ -347,10 +346,10 @@ def test_a_prediction_leaves_after_its_story_or_with_its_protocol(open_page, ser
 def test_another_protocols_tab_does_not_end_a_vote(open_page, served):
     lead = on_room(open_page, Room(served, services=["2pc", "raft"])).lead
     crash(lead, "n2")
-    lead.get_by_role("button", name="Let the class predict").first.click()
+    lead.get_by_role("button", name=text_of("class.predict.ask")).first.click()
     expect(lead.locator(".k-question")).to_be_visible()
     lead.get_by_role("button", name="Raft", exact=True).click()
-    expect(lead.locator(".notice.shown")).to_have_text("Reveal the answer first.")
+    expect(lead.locator(".notice.shown")).to_have_text(text_of("story.why.asking"))
     expect(lead.locator(".lens-tabs .on")).to_have_text("2PC")
 
 
@@ -358,7 +357,7 @@ def test_another_protocols_tab_does_not_end_a_vote(open_page, served):
 def test_wall_and_phone_name_the_protocol_that_the_lead_shows(open_page, served):
     held = on_room(open_page, Room(served, services=["2pc", "raft"]))
     wall, ada = held.projector(), held.phone("Ada", script=LISTENING)
-    for name in ("Begin", "Raft"):
+    for name in (text_of("class.begin"), "Raft"):
         held.lead.get_by_role("button", name=name, exact=True).click()
     expect(wall.locator(".stage-name:visible")).to_have_text("Raft")
     expect(ada.locator("#where")).to_have_text("Raft")
@@ -368,7 +367,7 @@ def test_wall_and_phone_name_the_protocol_that_the_lead_shows(open_page, served)
 @pytest.mark.slow
 def test_the_quiet_desks_protocols_are_in_sight_and_stay_put_under_the_pointer(open_page, served):
     lead = on_room(open_page, Room(served, services=["2pc", "raft"])).lead
-    lead.get_by_role("button", name="Begin", exact=True).click()
+    lead.get_by_role("button", name=text_of("class.begin"), exact=True).click()
     quieten(lead)
     raft = lead.get_by_role("button", name="Raft", exact=True)
     expect(lead.locator("body.quiet-desk")).to_be_attached()
@@ -385,11 +384,11 @@ def test_a_question_about_a_new_transfer_does_not_show_the_outcome_of_the_last(o
     room.command("request c1 transfer 1000")
     lead = on_room(open_page, room).lead
     quieten(lead)
-    lead.get_by_role("button", name="Begin", exact=True).click()
+    lead.get_by_role("button", name=text_of("class.begin"), exact=True).click()
     picture = lead.locator("#stage .stage-svg")
     expect(picture).to_contain_text("committed")
     large_button(lead, "crash-after-votes").click()
-    lead.get_by_role("button", name="Let the class predict").first.click()
+    lead.get_by_role("button", name=text_of("class.predict.ask")).first.click()
     expect(lead.locator(".k-question")).to_contain_text("n1 will crash once the votes are in.")
     expect(picture).not_to_contain_text("committed")
     expect(picture.get_by_text("idle", exact=True)).to_have_count(5)
@@ -422,7 +421,7 @@ def test_a_dropped_vote_is_predicted_and_told_press_by_press(open_page, served):
 def test_an_order_from_a_servers_menu_is_predicted(open_page, served):
     lead = on_room(open_page, Room(served, services=["paxos"])).lead
     tell_to_propose(lead, "n5", "green")
-    lead.get_by_role("button", name="Let the class predict").first.click()
+    lead.get_by_role("button", name=text_of("class.predict.ask")).first.click()
     expect(lead.locator(".k-question")).to_have_text("Paxos: n5 wants green. Which value can be chosen?")
 
 
@@ -434,10 +433,10 @@ def test_nothing_is_predicted_while_a_link_loses_messages(open_page, served, los
         room.command(text)
     lead = on_room(open_page, room).lead
     quieten(lead)
-    lead.get_by_role("button", name="Begin", exact=True).click()
+    lead.get_by_role("button", name=text_of("class.begin"), exact=True).click()
     crash(lead, "n2")
     expect(lead.locator(".k-next .primary")).to_have_text(
-        "Let the class predict" if loss == "0" else "Next sentence"
+        text_of("class.predict.ask") if loss == "0" else text_of("story.go")
     )
 
 
@@ -447,7 +446,7 @@ def test_a_press_does_not_reveal_a_question_while_the_phones_are_away(open_page,
     lead = held.lead
     held.cut_off(held.phone("Ada"))
     quieten(lead)
-    lead.get_by_role("button", name="Begin", exact=True).click()
+    lead.get_by_role("button", name=text_of("class.begin"), exact=True).click()
     crash(lead, "n2")
     expect(lead.get_by_text("0 here")).to_be_attached()
     predict_and_reveal(lead)
