@@ -13,6 +13,7 @@ from tests.browser.pages import barriers
 from tests.browser.sizes import PHONE
 from tests.browser.test_lessons import having_read, lesson
 from tests.browser.test_practice import answer, key_of, next_question, with_progress
+from tests.sweeping import sampled
 
 A_DAY_LATER = """() => {
   for (const key of Object.keys(localStorage).filter(key => /progress.(lesson|topic|skill):/.test(key)))
@@ -102,8 +103,7 @@ def test_a_review_has_at_most_five_older_answers_and_then_the_skills_that_are_du
     expect(page.locator(".review-card:visible")).to_have_count(0)
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("end", ["?review#nothing", "?review=x&of=-1#roles", "?review"])
+@pytest.mark.parametrize("end", sampled(["?review#nothing", "?review=x&of=-1#roles", "?review"], 1))
 def test_a_review_of_what_is_no_prediction_is_the_lesson(open_page, end):
     expect(lesson(open_page, f"/lessons/two-phases{end}").locator(".l-dot")).to_have_count(12)
 
@@ -131,13 +131,15 @@ def test_practice_waits_for_the_lesson_that_teaches_it(open_page, served):
     expect(page.locator("#onward")).to_have_attribute("href", "/lessons/paxos-safe?path=short#path.rules")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("skill", "name", "far", "untaught"),
-    [
-        ("raft-append", "raft-replication", 10, {"always-truncate", "heartbeat-unchecked"}),
-        ("commit-recovery", "2pc-single-point", 10, {"restarts-count", "any-group"}),
-    ],
+    sampled(
+        [
+            ("raft-append", "raft-replication", 10, {"always-truncate", "heartbeat-unchecked"}),
+            ("commit-recovery", "2pc-single-point", 10, {"restarts-count", "any-group"}),
+        ],
+        1,
+    ),
 )
 def test_a_taught_skill_keeps_back_what_a_further_lesson_teaches(
     open_page, served, skill, name, far, untaught
@@ -166,7 +168,6 @@ def test_an_ending_names_the_challenge_that_the_path_leaves_out_and_the_optional
     expect(page.locator("a#next")).to_have_attribute("href", "/lessons/2pc-lost-commit?path=zookeeper")
 
 
-@pytest.mark.slow
 def test_a_won_challenge_leads_to_the_line_to_remember(open_page):
     page = lesson(open_page, "/lessons/one-or-many?path=short&challenge=grow#grow")
     page.locator(".l-challenge .l-button").click()
@@ -176,7 +177,6 @@ def test_a_won_challenge_leads_to_the_line_to_remember(open_page):
     expect(page.locator("a#next")).to_have_attribute("href", "/lessons/transfer?path=short")
 
 
-@pytest.mark.slow
 def test_with_nothing_due_the_front_page_keeps_no_room_for_the_card(open_page):
     script = with_progress({"skill:quorum": {"answered": 1, "due": 999_999}})
     page = open_page("/", PHONE, ready=False, script=script)
