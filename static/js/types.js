@@ -300,7 +300,6 @@
  * @property {(run: import('./figure/story/run.js').Run, shipped: import('./figure/story/library.js').Handed<'story'> & {plain: typeof import('./lenses/shared/stories/any.js').plainStory}) => import('./figure/story/types.js').Cue[]|undefined} [story] the sentences of a stretch of trace
  * @property {Partial<Conclusions>|((shipped: import('./figure/story/library.js').Handed<'conclusions'>) => Partial<Conclusions>)} [conclusions] what comes of an experiment
  * @property {Record<string, {en?: string, zh?: string}>} [texts] by key, where the catalogues have none
- * @property {'sparing'|'brief'} [compactBoard] either way, a lesson may leave out repeated facts
  * @property {boolean} [isLeaderless] any server is in charge of a request for a moment, and none wears a crown
  * @property {boolean} [isStore] its board of replicas has controls, so it is always shown
  * @property {(error: unknown) => void} [fail] set by the page: replaces the lens by the standard one, and shows the error
@@ -327,7 +326,6 @@
  * @property {(state: Fields, about: Fields) => Fields} [stateAbout] the state as the ring tells it, given the board's `about`
  * @property {(state: Fields, here: Here) => Holding|null} [holding] what is drawn in its middle in place of the value
  * @property {(view: View) => import('./lenses/proof-of-work/blocks.js').BlockTree} [tree] what is drawn in the middle of the ring: a tree of blocks
- * @property {(state: Fields, here: Here) => string} [balance] the money that a quiet ring prints beside it while no board is in sight
  * @property {(view: View) => Insider[]} [inside] who is in the critical section, on a plain board
  * @property {(state: Fields, here: Here) => string} [waitsFor] the silent node without which this one can do nothing, or ''
  * @property {(state: Fields, here?: Here) => string} [tint] the colour of what it has decided or accepted, or of whom it votes for, as a token's name, or ''
@@ -450,7 +448,6 @@
  * @property {import('./figure/authored/beat.js').AuthoredBeat} [beat] the sentence of a step or a scenario that is being shown
  * @property {import('./figure/stage/direction.js').Objects|null} [pointed] what the lesson's word under the pointer names
  * @property {import('./figure/stage/shot.js').Shot} [shot] what this frame shows; only inside a stage
- * @property {boolean} [isQuiet] whether the figure is the quiet one, on a page without `layers`
  * @property {boolean} [hasOwnWords] whether the page itself says what the picture shows, so that the stage has no caption
  * @property {import('./core/story.js').Story} [story] how this viewer is told it; only in a room
  * @property {import('./figure/narrator/narrator.js').Narrator} [narrator] where stages have captions

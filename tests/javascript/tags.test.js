@@ -3,7 +3,7 @@
 import './document.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {bandOf} from '../../static/js/figure/stage/at-stake.js';
+import {bandOf} from '../../static/js/figure/ring/counted.js';
 import {baseLens} from '../../static/js/lenses/base.js';
 import {Moment} from '../../static/js/lenses/shared/boards/moment.js';
 import raft from '../../static/js/lenses/raft.js';

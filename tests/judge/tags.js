@@ -4,7 +4,7 @@ import './page.js';
 import {readFileSync} from 'node:fs';
 import {decodeEvent, reduce} from '../../static/js/core/reduce.js';
 import {countWhile} from '../../static/js/core/sorted.js';
-import {viewAfterAction} from '../../static/js/figure/stage/asked.js';
+import {viewAfterAction} from '../../static/js/figure/ring/requests.js';
 import {Moment} from '../../static/js/lenses/shared/boards/moment.js';
 import {broken} from './judge.js';
 import {Picture} from './picture.js';

@@ -1,5 +1,6 @@
 /** The caption under a stage: it draws what the narrator says, and under that the trail of a story, or the words' source. */
 
+import {wantsDetails} from './choice.js';
 import {button, h, hide, replace, text} from '../core/dom.js';
 import {textOf} from './narrator/floor.js';
 import {colouredWords} from './stage/wording.js';
@@ -68,10 +69,10 @@ export class Caption {
   /** A story's trail, or else where the words come from. @param {Speech} speech */
   drawFoot({kind}) {
     const {ctx, narrator} = this;
-    const {i18n, story, lens, layers} = ctx;
+    const {i18n, story, lens} = ctx;
     this.trail ??= narrator.trail?.(this.foot, ctx);
     const isTold = Boolean(this.trail?.draw());
-    const isPlain = Boolean((layers ?? ctx).isQuiet) || (isTold && !story?.events) || kind === 'beat';
+    const isPlain = !wantsDetails(ctx) || (isTold && !story?.events) || kind === 'beat';
     hide(this.source, isPlain);
     hide(this.level, isPlain || kind === 'welcome' || !story || !lens.situation || narrator.isScripted);
     if (story) text(this.level, i18n.t(story.events ? 'story.level.situation' : 'story.level.events'));

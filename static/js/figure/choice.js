@@ -46,6 +46,9 @@ function pointersOn({direction, store, narrator, showing}) {
 /** Whether a lens can have the ring or the rows. @param {Lens} lens */
 export const hasShelves = lens => Boolean(lens.shelves) && !lens.mountPicture && !lens.isValuesOnly;
 
+/** Only a room has the switch *Details*. @param {Pick<Ctx, 'layers'>} ctx */
+export const wantsDetails = ({layers}) => layers?.isQuiet === false;
+
 /** The picture of a page's stage. @param {Ctx} ctx @param {View|null} view @param {Lens} [lens] */
 export function pictureIn(ctx, view, lens = ctx.lens) {
   return choosePicture({
@@ -53,7 +56,7 @@ export function pictureIn(ctx, view, lens = ctx.lens) {
     hasLogs: Boolean(lens.hasLogShelves),
     servers: serversOf(view, lens).length,
     pointers: pointersOn(ctx),
-    wantsDetails: !(ctx.layers ?? ctx).isQuiet,
+    wantsDetails: wantsDetails(ctx),
     wantsLines: ctx.showing?.isLinedUp,
   });
 }

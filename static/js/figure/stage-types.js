@@ -32,7 +32,6 @@
  * @property {Record<string, Disc>} servers
  * @property {Record<string, Disc>} clients
  * @property {Point} middle
- * @property {boolean} isQuiet whether a touch on a message marks it, also while the room is paused
  * @property {boolean} hasMenuButton whether a server under the mouse gets one
  * @property {(x: number, y: number) => string|undefined} crownAt
  * @property {(x: number, y: number) => {id: string, column: string}|null} rowAt the server whose data is there, and the key of the column

@@ -64,7 +64,6 @@ function cellsOf(board, timed) {
     spoken: board.kind === 'ballots' ? [] : board.spoken,
     line: undefined,
     remark: undefined,
-    advice: board.advice?.tone === 'bad' ? undefined : board.advice,
   };
 }
 

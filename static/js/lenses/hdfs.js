@@ -23,7 +23,6 @@ export default base => ({
   ...base,
   conclusions: shipped => shipped.hdfs,
   story: (run, shipped) => shipped.hdfs(run, shipped.plain(run)),
-  compactBoard: 'sparing',
   situation,
   board,
   operations,

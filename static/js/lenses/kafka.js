@@ -14,7 +14,6 @@ import {story} from './kafka/story.js';
 /** @type {import('../types.js').MakeLens} */
 export default base => ({
   ...base,
-  compactBoard: 'sparing',
   situation,
   limits,
   board,

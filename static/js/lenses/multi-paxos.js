@@ -25,7 +25,6 @@ export default base => ({
   story: (run, shipped) => shipped.multiPaxos(run),
   conclusions: shipped => shipped.multiPaxos,
   prediction: (experiment, shipped) => shipped.multiPaxos(experiment),
-  compactBoard: 'sparing',
   situation,
   board,
   shelves,
@@ -100,7 +99,7 @@ export default base => ({
 /** @type {Record<string, Record<string, any>>} */
 const LOOKS = {
   Promise: {reply: true, ok: true},
-  Accepted: {reply: true, ok: true, fills: 'copies'},
+  Accepted: {reply: true, ok: true},
   Heartbeat: {small: true},
   Fetch: {tag: '?'},
 };

@@ -18,7 +18,6 @@ export default base => ({
   story: (run, shipped) => shipped.paxos(run),
   conclusions: shipped => shipped.paxos,
   prediction: (experiment, shipped) => shipped.paxos(experiment),
-  compactBoard: 'sparing',
   isLeaderless: true,
   situation,
   limits,
@@ -100,7 +99,7 @@ const REFERENCES = {highest: 'era', higher: 'era', promised: 'era', wanted: 'val
 /** @type {Record<string, Record<string, any>>} */
 const LOOKS = {
   Promise: {reply: true, ok: true},
-  Accepted: {reply: true, ok: true, fills: 'acceptances'},
+  Accepted: {reply: true, ok: true},
   Inquire: {tag: '?'},
 };
 /** @type {Record<string, number>} */

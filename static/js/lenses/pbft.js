@@ -13,7 +13,6 @@ export default base => {
   return {
     ...base,
     conclusions: shipped => shipped.pbft,
-    compactBoard: 'sparing',
     situation,
     limits,
     board,

@@ -12,7 +12,6 @@ const tip = s => s.chain?.at(-1);
 export default base => ({
   ...base,
   conclusions: shipped => shipped.proofOfWork,
-  compactBoard: 'sparing',
   situation,
   limits,
   board,

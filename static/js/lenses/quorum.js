@@ -45,7 +45,6 @@ export default base => {
     story: (run, shipped) => shipped.quorum(run),
     conclusions: shipped => shipped.quorum,
     prediction: (experiment, shipped) => shipped.quorum(experiment),
-    compactBoard: 'sparing',
     isLeaderless: true,
     isStore: true,
     /** With the levels that clients have been told. */

@@ -11,6 +11,5 @@ export default base => ({
   story: undefined,
   conclusions: undefined,
   prediction: undefined,
-  compactBoard: undefined,
   endsWithoutClients: true,
 });

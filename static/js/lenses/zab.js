@@ -19,7 +19,6 @@ export default base => ({
   story: (run, shipped) => shipped.zab(run),
   conclusions: shipped => shipped.zab,
   prediction: (experiment, shipped) => shipped.zab(experiment),
-  compactBoard: 'sparing',
   situation,
   crashedKey: ({since, services}) =>
     since === 0 && services[base.service]?.state.acceptedEpoch === 0 ? 'role.unstarted' : '',
@@ -97,8 +96,7 @@ export default base => ({
     const color = elects ? candidateHue(elects) : m.type === 'ClientRequest' ? 'ink' : base.message(m).color;
     const tag = m.type in TAGS ? TAGS[m.type] : base.message(m).tag;
     const reply = m.type === 'ClientReply';
-    const fills = m.type === 'Ack' ? {fills: m.fields.zxid % COUNTERS ? 'copies' : 'synced'} : {};
-    return {...base.message(m), tag, color, reply, small: m.type === 'Ping', ...fills};
+    return {...base.message(m), tag, color, reply, small: m.type === 'Ping'};
   },
   messageKey(m) {
     if (m.type === 'Notification')

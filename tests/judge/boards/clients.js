@@ -2,7 +2,7 @@
 
 import '../page.js';
 import {readFileSync} from 'node:fs';
-import {askedBy} from '../../../static/js/figure/stage/asked.js';
+import {askedBy} from '../../../static/js/figure/ring/requests.js';
 import {Clock, makeContext} from '../theatre.js';
 import {frameOf} from './frame.js';
 

@@ -3,7 +3,7 @@
 import {Moment} from '../../lenses/shared/boards/moment.js';
 import {slotsOf} from '../../lenses/shipped/slots.js';
 import {Following} from '../board/following.js';
-import {viewAfterAction} from '../stage/asked.js';
+import {viewAfterAction} from '../ring/requests.js';
 import {endpointsOf, namesOf} from '../stage/direction.js';
 import {requestsIn} from './clients.js';
 import {tripsIn} from './messages.js';

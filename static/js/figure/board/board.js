@@ -3,7 +3,7 @@
 import {svg} from '../../core/dom.js';
 import {isNamed, namesNotes, phasesIn} from './names.js';
 import {boardShapes} from './draw.js';
-import {boardForShot} from './for-shot.js';
+import {withLitCells} from './lighting.js';
 import {phaseShapes} from './phases.js';
 import {BoardReader} from './reader.js';
 import {drawShapes} from './shapes.js';
@@ -12,7 +12,7 @@ import {drawShapes} from './shapes.js';
 /** @import {Parts} from './parts.js' */
 
 /** @param {import('../../lenses/shared/boards/types.js').Board} board */
-const withoutControls = ({advice, ...board}) => ({
+const withoutControls = board => ({
   ...board,
   columns: board.columns.map(({controls, ...column}) => column),
   rows: board.rows.map(({controls, ...row}) => row),
@@ -45,7 +45,7 @@ export class BoardFigure extends BoardReader {
     const columns = board.columns.map(column =>
       (isHeld ? column.key === this.held : isNamed(shot, column)) ? {...column, named: true} : column,
     );
-    const areNotesNamed = shot?.topics && namesNotes(shot, board.rows);
+    const areNotesNamed = shot?.since === undefined ? undefined : namesNotes(shot.outlined);
     return {...found, board: {...board, columns, areNotesNamed}};
   }
 
@@ -66,11 +66,9 @@ export class BoardFigure extends BoardReader {
     const found = this.read(shown);
     this.last = {found};
     const {i18n, shot} = this.ctx;
-    const board = found && area && boardForShot(found.board, shot, Boolean(ring));
+    const board = found && area && (shot ? withLitCells(found.board, shot) : found.board);
     const phases =
-      found && area && shot?.hasPhases !== false
-        ? phaseShapes(found.operation, found.isPale, area, type, phasesIn(shot?.outlined ?? []))
-        : null;
+      found && area ? phaseShapes(found.operation, found.isPale, area, type, phasesIn(shot?.outlined ?? [])) : null;
     const drawn = JSON.stringify([board, phases, area, type, i18n.lang(), i18n.extent]);
     if (drawn === this.drawn) return;
     this.drawn = drawn;
@@ -91,7 +89,7 @@ export class BoardFigure extends BoardReader {
     const board = ctx.shot?.hidden.includes('board') ? undefined : last?.found?.board;
     const near = this.drawCloseUp(board);
     if (near) return near;
-    return board && grid ? {board: {...board, isBrief: ctx.shot?.board === 'brief'}, grid} : null;
+    return board && grid ? {board, grid} : null;
   }
 
   drawAgain() {

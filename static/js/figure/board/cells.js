@@ -15,7 +15,7 @@ const FRAME_PX = 3;
 const isCrashed = ({status}) => status === 'crashed';
 
 /** Each column is a group, so that it slides as a whole. @param {Grid} grid @param {Board} board @returns {Shape[]} */
-export function columnShapes(grid, {kind, isBrief, isSparing}) {
+export function columnShapes(grid, {kind, isBrief}) {
   const hasDisks = kind === 'logs' || kind === 'ballots';
   const {type, card, top, foot, bottom} = grid;
   return grid.columns.map(({column, x, width}, i) => {
@@ -25,7 +25,7 @@ export function columnShapes(grid, {kind, isBrief, isSparing}) {
     const from = Math.max(card.top + 4, top - 0.9 * type); // under what spans the columns
     const band = {y: from, width, height: end - from, rx: 0.5 * type};
     const fitting = column.short && textWidth(column.title, type) > place.room ? column.short : column.title;
-    const title = (isBrief || isSparing) && column.title === grid.columns[i - 1]?.column.title ? '' : fitting;
+    const title = isBrief && column.title === grid.columns[i - 1]?.column.title ? '' : fitting;
     return [
       'g',
       {

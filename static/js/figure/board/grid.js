@@ -46,7 +46,7 @@ export function frameOf(area, type, count, kind) {
   };
 }
 
-/** On a lesson's narrow board, notes get room if the step speaks of them. Otherwise side notes give way to columns.
+/** On a lesson's narrow board, notes get room if the sentence names one. Otherwise side notes give way to columns.
  * @param {Board} board @param {Area} area @param {number} type */
 export function gridOf(board, area, type) {
   if (board.whole) return wholeGrid(board, board.whole, area, type);

@@ -18,9 +18,12 @@ export function roleAt(ctx, view, id, state = view.nodes[id].services[ctx.lens.s
   return isOutside ? i18n.t('stage.status.outside') : roleWord(ctx, lens, state);
 }
 
-/** How a node's standing is drawn. @param {string} standing @param {{hasCrowns: boolean}} [shot] */
-export const shownStanding = (standing, shot) =>
-  standing === 'leads' && shot?.hasCrowns === false ? 'holds' : standing;
+/** How a running node's standing is drawn. Without leaders, whoever is in charge of a request wears no crown.
+ * @param {Ctx['lens']} lens @param {import('../../types.js').Fields} state */
+export function standingOf(lens, state) {
+  const standing = lens.standing(state);
+  return standing === 'leads' && lens.isLeaderless ? 'holds' : standing;
+}
 
 /** The row, with all that its head says. @param {Row} row @param {View} view @param {Ctx} ctx @returns {HeadedRow} */
 export function withHead(row, view, ctx) {
@@ -32,7 +35,7 @@ export function withHead(row, view, ctx) {
   return {
     ...row,
     status,
-    standing: status === 'crashed' ? 'follows' : shownStanding(lens.standing(state), ctx.shot),
+    standing: status === 'crashed' ? 'follows' : standingOf(lens, state),
     side: sidesOf(view, pendingNetwork(ctx, view.network).groups).findIndex(group => group.includes(row.id)) + 1,
     title: down || (row.title ?? roleAt(ctx, view, row.id)),
     sub: row.sub ?? lens.eraText(state, i18n),

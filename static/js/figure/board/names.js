@@ -22,11 +22,8 @@ function selectorOnBoard(name) {
   return `${column(rest.slice('at '.length))} .board-cell[data-label-of=${quoted(first)}]:not([data-gone])`;
 }
 
-/** Whether a lesson's words name a note, or its step speaks of what the notes in the logs' rows are about.
- * @param {{outlined: string[], topics?: string[]}} shot @param {import('../../lenses/shared/boards/types.js').Row[]} rows */
-export const namesNotes = ({outlined, topics = []}, rows) =>
-  outlined.some(name => name.startsWith('note ')) ||
-  rows.some(({note}) => note?.topic && [note.topic, note.subTopic].some(it => it && topics.includes(it)));
+/** Whether a note is among these names. @param {string[]} names */
+export const namesNotes = names => names.some(name => name.startsWith('note '));
 
 /** The indices of the phases among these names. @param {string[]} names */
 export const phasesIn = names => names.flatMap(name => (name.startsWith('phase ') ? Number(name.slice(6)) - 1 : []));

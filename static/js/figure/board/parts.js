@@ -23,16 +23,11 @@ const BESIDE_EM = 51,
   RING_EM = 14,
   GUTTER_EM = 10;
 
+/** The least gap between a board and the stage's upper edge. */
+const TOP_PX = 6;
+
 /** The strip of phases and the gap under it. */
 export const ABOVE_CARD_EM = 2.55;
-/** Of a brief board: its least width, the stage's from which it stands beside the ring, and its height without its rows. */
-const BRIEF_EM = 23,
-  BRIEF_BESIDE_EM = 44,
-  BRIEF_FRAME_EM = 3.65;
-const BRIEF_RING_SHARE = 0.6;
-/** The least widths on a phone held sideways. */
-const SIDEWAYS_BOARD_EM = 22,
-  SIDEWAYS_RING_EM = 13;
 
 /** The least height of a board: its phases, titles, rows of one line, and foot. @param {number} rows */
 const leastEm = rows => 6.2 + 1.55 * Math.min(rows, MOST_ROWS);
@@ -44,7 +39,12 @@ const boardEm = rows => 6.2 + 2.9 * Math.min(rows, MOST_ROWS);
 const marginOf = ({w, type}) => (w / type < 34 ? 0.5 : 1.25) * type;
 
 /** @param {Room} room @param {number} left @param {number} [top] @returns {Area} */
-const boardFrom = (room, left, top = room.top) => ({left, right: room.w - marginOf(room), top, bottom: room.h - 2});
+const boardFrom = (room, left, top = Math.max(room.top, TOP_PX)) => ({
+  left,
+  right: room.w - marginOf(room),
+  top,
+  bottom: room.h - 2,
+});
 
 /** @param {Room} room @param {number} rows */
 const hasRoomForBoard = ({w, h, top, type}, rows) => rows > 0 && (h - top) / type >= leastEm(rows) && w / type >= 22;
@@ -64,36 +64,6 @@ export function divide(room, rows, part, hasButtons = false, isSlim = false) {
   if (high < ringEm + leastEm(rows) + (hasButtons ? rows : 0)) return onePart(room, rows, part);
   const ring = h - Math.min(Math.max(high - RING_EM, leastEm(rows) + (hasButtons ? rows : 0)), boardEm(rows)) * type;
   return {ring: {w, h: ring}, board: boardFrom(room, marginOf(room), ring), canSwap: false};
-}
-
-/** In the quiet view a board has no strip of phases, so its area begins that much higher than what is drawn. A brief one
- * leaves most of the stage to the ring, which stays if both do not fit.
- * @param {Room} room @param {number} rows @param {string} part @returns {Parts} */
-export function divideQuiet(room, rows, part) {
-  if (!rows) return divide(room, rows, part);
-  const {w, h, top, type, ringEm = RING_EM} = room;
-  const heightOf = (/** @type {number} */ rowEm) => (BRIEF_FRAME_EM + rowEm * Math.min(rows, MOST_ROWS)) * type;
-  const area = (/** @type {number} */ left, /** @type {number} */ from, /** @type {number} */ bottom) => ({
-    ...boardFrom(room, left, from - ABOVE_CARD_EM * type),
-    bottom,
-  });
-  if (w / type >= BRIEF_BESIDE_EM && h - top >= heightOf(1.55)) {
-    const ring = Math.round(Math.min(BRIEF_RING_SHARE * w, w - BRIEF_EM * type));
-    const spare = Math.max(0, h - top - heightOf(3.3)) / 2;
-    return {ring: {w: ring, h}, board: area(ring, top + spare, h - spare), canSwap: false};
-  }
-  const ring = h - Math.max(heightOf(1.75), Math.min(heightOf(2.6), 0.4 * (h - top)));
-  if (ring - top < ringEm * type) return onePart(room, rows, part);
-  return {ring: {w, h: ring}, board: area(marginOf(room), ring, h), canSwap: false};
-}
-
-/** A phone held sideways has no height for a board under the ring, and just enough width for one beside it.
- * @param {Room} room @param {number} rows @returns {Parts|null} */
-export function divideSideways(room, rows) {
-  const {w, h, type} = room;
-  const ring = Math.round(Math.min(w / 2, w - SIDEWAYS_BOARD_EM * type));
-  if (!hasRoomForBoard(room, rows) || ring < SIDEWAYS_RING_EM * type) return null;
-  return {ring: {w: ring, h}, board: boardFrom(room, ring), canSwap: false};
 }
 
 /** The ring or the board, on the whole stage. @param {Room} room @param {number} rows @param {string} part @returns {Parts} */

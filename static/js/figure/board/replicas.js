@@ -64,9 +64,6 @@ export function replicaShapes(board, grid) {
   const said = {text: '', ...remark, sub: grid.feet > 1 ? remark?.sub : ''};
   const y = (grid.bottom + card.bottom) / 2;
   const foot = lineShapes(said, {x: (card.left + card.right) / 2, y, room: card.right - card.left - type / 2, type});
-  const next =
-    board.isBrief && [...heads, ...rows].find(shape => shape?.[1]['aria-label'] === (board.advice?.control ?? ''));
-  if (next) next[1].class += ' suggested';
   return [...heads, ...rows, ...bands, ['g', {key: 'remark', class: 'board-remark'}, ...foot]];
 }
 

@@ -64,7 +64,6 @@ export class ClientLanes {
         clientR: layout.clientR,
         narrow: frame.w < 480,
         bare: false,
-        isQuiet: true,
         more: null,
       },
       own: this,
@@ -80,13 +79,6 @@ export class ClientLanes {
   /** The colour says the value, so only a copy that is held needs a word. @param {Message} m */
   wordsOf(m) {
     return m.held && m.type === 'StoreRequest' ? this.stage.ctx.i18n.t('board.quorum.lanes.stuck') : '';
-  }
-
-  /** Every server's value is evidence, and a pale disc would pass for one that is down.
-   * @param {import('../stage/shot.js').Shot} shot */
-  withServersLit(shot) {
-    if (!shot.lit || this.stage.ctx.pointed) return shot;
-    return {...shot, lit: [...shot.lit, ...(this.scene?.members ?? [])]};
   }
 
   /** A question to a replica that is still held after its read has ended explains nothing. @param {Message} m */
@@ -105,7 +97,7 @@ export class ClientLanes {
 
   /** Its bars say what a client has asked and heard. @template T @param {T} model */
   clientModel(model) {
-    return {...model, told: null, request: null, isSilent: true, waiting: -1};
+    return {...model, told: null, isSilent: true, waiting: -1};
   }
 
   draw() {

@@ -5,7 +5,6 @@ import {leaders} from '../../core/leaders.js';
 import {serviceName, roleAndEra} from '../../core/words.js';
 import {summaryOf} from '../board/summary.js';
 import {presentIn} from '../stage/direction.js';
-import {clientModel} from '../stage/model.js';
 import {moneyLine} from '../stage/reading.js';
 import {textOf} from './floor.js';
 
@@ -15,7 +14,7 @@ import {textOf} from './floor.js';
 /** @param {Ctx} ctx of that stage @param {Shown} shown
  * @param {{board: Board, operation: Operation|null}|null} found its board, and the operation that this follows
  * @param {string} caption @param {string[]} [remarks] what the picture shows besides the board @returns {string} */
-export function presentInWords(ctx, {view, time, playing, live}, found, caption, remarks) {
+export function presentInWords(ctx, {view, playing, live}, found, caption, remarks) {
   if (!view) return '';
   const {i18n, lens, story, direction} = ctx;
   const shows = (/** @type {string} */ part) => !direction?.hide?.includes(part);
@@ -23,9 +22,8 @@ export function presentInWords(ctx, {view, time, playing, live}, found, caption,
   const money = shows('board') && found?.board.money;
   const accounts = money ? [moneyLine(money, i18n.t)] : [];
   const isStuck = found?.operation?.failed && found.operation.isUndecided; // that is news also where no phases are drawn
-  const hasPhases = !remarks && ctx.shot?.hasPhases !== false; // a picture with remarks has no strip of phases
-  const saysPhase = shows('phases') && shows('board') && (hasPhases || isStuck);
-  const glance = remarks ? [...remarks, ...accounts] : [...accounts, ...requests(ctx, view, time)];
+  const saysPhase = shows('phases') && shows('board') && (!remarks || isStuck); // a picture with remarks has no strip of phases
+  const glance = [...(remarks ?? []), ...accounts];
   return [
     ...question(ctx, view),
     i18n.t('access.now.protocol', {protocol: serviceName(ctx, lens.service)}),
@@ -49,14 +47,6 @@ function question({playhead, narrator, linked, i18n}, view) {
   const count = playhead.arrangement?.length;
   if (!count) return [linked?.title];
   return [i18n.t('access.now.marks', {count}), textOf(narrator?.readMarks?.(view) ?? [])];
-}
-
-/** What the labels of the clients say of their requests. @param {Ctx} ctx @param {View} view @param {number} time */
-function requests(ctx, view, time) {
-  const clients = Object.keys(view.nodes).filter(
-    id => view.nodes[id].client && ctx.shot?.present?.includes(id) !== false,
-  );
-  return clients.map(id => clientModel(ctx, view, id, time)).flatMap(({request, aria}) => (request ? aria : []));
 }
 
 /** @param {Ctx} ctx @param {View} view */

@@ -62,7 +62,7 @@ export class Frame {
     const start = begins ?? {seq: run.view.seq, time: run.view.time},
       end = lines || how.to ? {seq: store.head, time: run.now} : endOf(run);
     this.silent = isSilent({run, lines, first, experiment});
-    Object.assign(ctx, {hasOwnWords: !this.silent, isQuiet: true});
+    ctx.hasOwnWords = !this.silent;
     teachWords(ctx);
     if (lines?.some(({step}) => step)) {
       const taught = asTaught(() => this.line?.taught);

@@ -2,7 +2,7 @@
 
 import {isJustBroken, lawsOnStage} from '../../core/laws.js';
 import {markOf, pendingNetwork, withPendingCrashes} from '../../core/pending.js';
-import {askedBy, viewAfterAction} from '../stage/asked.js';
+import {askedBy, viewAfterAction} from './requests.js';
 import {endOf} from '../story/motion.js';
 import {pictureIn} from '../choice.js';
 

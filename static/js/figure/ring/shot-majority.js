@@ -2,8 +2,8 @@
 
 import {serversOf} from '../../core/leaders.js';
 import {sidesOf, strengthOf} from '../board/headed.js';
-import {bandOf, filledSlots} from '../stage/at-stake.js';
-import {bandWords} from '../stage/stake-words.js';
+import {bandOf, filledSlots} from './counted.js';
+import {bandWords} from './band-words.js';
 
 /** @import {Band, Narration} from '../story/types.js' */
 /** @import {Scene} from './shot.js' */

@@ -58,7 +58,6 @@ export function surfaceOf(shot, layout, flights, ctx) {
     servers: seats,
     clients: layout.clients,
     middle: layout.hub,
-    isQuiet: true,
     hasMenuButton: !layout.isLined,
     crownAt: (x, y) => crowned.find(id => distance(seats[id], {x, y: y + seats[id].r}) < seats[id].r),
     rowAt: (x, y) => rowAt(layout, {x, y}),

@@ -81,7 +81,7 @@ export class Row {
     const present = seats.filter(({id}) => id in this.facts.scene.view.nodes);
     return {
       ...{w: frame.w, h: frame.top + frame.h, top: frame.top, type, cx, cy, r, ring: 0, unit: type / 16},
-      ...{clientR: layout.clientHigh / 2, narrow: frame.w < 480, bare: false, isQuiet: true, more: null},
+      ...{clientR: layout.clientHigh / 2, narrow: frame.w < 480, bare: false, more: null},
       nodes: Object.fromEntries(ids.map(id => [id, {x: layout.xOf(id), y: cy, angle: 0}])),
       clients: Object.fromEntries(present.map(({id, x, y}) => [id, {x, y, side: 0}])),
       row: {gaps, wayOf: m => this.wayOf(m, layout)},

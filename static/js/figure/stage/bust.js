@@ -9,10 +9,6 @@ import {at, shape, toElement} from '../sketch.js';
 const MOODS = {
   crashed: 'out',
   paused: 'asleep',
-  waiting: 'waiting',
-  confirmed: 'glad',
-  refused: 'sad',
-  unknown: 'worried',
 };
 
 export class Bust {
@@ -23,15 +19,15 @@ export class Bust {
   }
 
   /** Draws the head over a plate for the name, and returns the attributes that put the name there.
-   * @param {{status: string, waiting: number, hasFace?: boolean, request?: {outcome: string}|null}} model
+   * @param {{status: string, waiting: number, hasFace?: boolean}} model
    * @param {string} name @param {number} r the disc's radius
    * @param {number} type the smallest size of text */
-  draw({status, waiting, hasFace, request}, name, r, type) {
+  draw({status, waiting, hasFace}, name, r, type) {
     if (!hasFace) {
       replace(this.root, '', () => []);
       return {y: 0};
     }
-    const mood = MOODS[status] ?? MOODS[request?.outcome ?? ''] ?? (waiting >= 0 ? 'waiting' : 'calm');
+    const mood = MOODS[status] ?? (waiting >= 0 ? 'waiting' : 'calm');
     const [width, height] = [Math.max(1.5 * r, textWidth(name, type) + 0.3 * type), 1.15 * type];
     const top = r - 0.75 * height;
     replace(this.root, `${mood} ${name} ${r} ${type}`, () => [

@@ -1,4 +1,4 @@
-/** In the quiet view, a message goes around the nodes that stand between its sender and its receiver: pure geometry. */
+/** A message goes around the nodes that stand between its sender and its receiver: pure geometry. */
 
 import {line, spot} from './layout.js';
 import {along, distance, isClearWay, pointsOf} from './tracks.js';
@@ -19,7 +19,7 @@ const GAP_PX = 3;
 export function wayBetween(box, src, dst) {
   const straight = line(box, src, dst);
   const [a, b] = [spot(box, src), spot(box, dst)];
-  if (!straight || !a || !b || !(box.isQuiet || box.row) || box.column) return straight;
+  if (!straight || !a || !b || box.column) return straight;
   if (isClearWay(box, {src, dst}, pointsOf(straight))) return straight;
   const {x, y} = along(straight, 0.5);
   const curves = BENDS.map(radii =>

@@ -9,7 +9,7 @@
  * @property {number} [since] the event at which the step began: what has finished since then is still followed
  * @property {boolean} [hasPanel] it takes the place of a hidden board, so none is kept for that
  * @property {boolean} [prefersBoard] where there is room for only one part
- * @property {boolean} [asks] whether the step has a question. A protocol without a brief board then keeps all its words
+ * @property {boolean} [asks] whether the step has a question
  * @property {boolean} [isAsked] whether that question is open, so that no message is left out which its answer may depend on
  * @property {string[]} [planned] the commands of the faults and repairs that the open question announces, to be drawn as marks
  * @property {boolean} [namesTimers] whether the sentence stresses the timers

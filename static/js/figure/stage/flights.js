@@ -8,7 +8,6 @@ import {drawShapes, pillShapes, route} from './glyphs.js';
 import {lengthOf, placeAt} from './tracks.js';
 
 /** @typedef {import('./messages.js').Figure} Figure */
-/** @typedef {import('./messages.js').Trail} Trail */
 /** @typedef {import('./pills.js').Pill} Pill */
 /** The shown time, how many µs of it pass in a wall ms, and up to which time. @typedef {{time: number, flow: number, until: number}} Pace */
 
@@ -83,32 +82,27 @@ export class Flights {
   constructor(canvas) {
     this.root = h('div', {class: 'stage-flights', 'aria-hidden': 'true'});
     canvas.after(this.root);
-    /** @type {Map<Figure|Trail|Pill, Glider>} */ this.gliders = new Map();
+    /** @type {Map<Figure|Pill, Glider>} */ this.gliders = new Map();
     /** The way of each pill, which stands still. @type {Map<Pill, Element>} */ this.routes = new Map();
-    /** Elements that wait for the next flight: discs by what is drawn on them, trails by their colour.
-     * @type {Map<ImageBitmap|string, HTMLElement[]>} */
+    /** Elements that wait for the next flight: discs by what is drawn on them.
+     * @type {Map<ImageBitmap, HTMLElement[]>} */
     this.spare = new Map();
   }
 
-  /** @param {Figure[]} figures those that are on their way, and those that leave before the next picture @param {Trail[]} trails
+  /** @param {Figure[]} figures those that are on their way, and those that leave before the next picture
    * @param {Pace} pace @param {number} ratio */
-  show(figures, trails, pace, ratio) {
+  show(figures, pace, ratio) {
     const now = Number(document.timeline.currentTime);
-    const steer = (
-      /** @type {Figure|Trail|Pill} */ one,
-      /** @type {Figure} */ figure,
-      /** @type {() => Glider} */ make,
-    ) => this.steer(one, figure, make, pace, now);
-    const shown = new Set([...trails, ...figures.map(figure => figure.pill ?? figure)]);
+    const shown = new Set(figures.map(figure => figure.pill ?? figure));
     for (const [one, glider] of this.gliders) if (!shown.has(one)) this.drop(one, glider);
-    for (const trail of trails) steer(trail, /** @type {Figure} */ (trail.end), () => this.makeTrail(trail));
     for (const figure of figures) {
       const {pill} = figure;
-      steer(pill ?? figure, figure, () => (pill ? this.makePill(figure, pill) : this.makeDisc(figure, ratio)));
+      const make = () => (pill ? this.makePill(figure, pill) : this.makeDisc(figure, ratio));
+      this.steer(pill ?? figure, figure, make, pace, now);
     }
   }
 
-  /** @param {Figure|Trail|Pill} one @param {Figure} figure whose pace it has @param {() => Glider} make @param {Pace} pace @param {number} now */
+  /** @param {Figure|Pill} one @param {Figure} figure whose pace it has @param {() => Glider} make @param {Pace} pace @param {number} now */
   steer(one, {m, l, x, y, at, head, waiting, stands}, make, {time, flow, until}, now) {
     let glider = this.gliders.get(one);
     if (!glider) this.gliders.set(one, (glider = make()));
@@ -133,9 +127,9 @@ export class Flights {
   }
 
   /** @param {Figure} figure @param {Pill} pill */
-  makePill({glyph, l, isOrphan}, pill) {
+  makePill({glyph, l}, pill) {
     const way = svg('svg', {class: 'route'});
-    drawShapes(route(glyph, pill, isOrphan), way);
+    drawShapes(route(glyph, pill), way);
     this.root.prepend(way);
     this.routes.set(pill, way);
     const el = this.root.appendChild(h('div', {class: 'said'}));
@@ -147,18 +141,7 @@ export class Flights {
     return new Glider(el, place, pill.stop * lengthOf(l));
   }
 
-  /** A faint line back to the sender. @param {Trail} trail */
-  makeTrail(trail) {
-    const {l} = trail,
-      length = lengthOf(l);
-    const el = this.spare.get(trail.line)?.pop() ?? h('i', {class: 'streak'});
-    if (!el.parentNode) this.root.prepend(el); // under the discs
-    Object.assign(el.style, {width: `${length}px`, background: trail.line, opacity: trail.pale ? 0.14 : 0.32});
-    const turn = `translate(${l.x1}px, ${l.y1}px) rotate(${Math.atan2(l.uy, l.ux)}rad) translateY(-50%)`;
-    return new Glider(el, far => `${turn} scaleX(${Math.max(0, far / length)})`, length);
-  }
-
-  /** @param {Figure|Trail|Pill} one @param {Glider} glider */
+  /** @param {Figure|Pill} one @param {Glider} glider */
   drop(one, glider) {
     this.gliders.delete(one);
     glider.remove();
@@ -168,9 +151,7 @@ export class Flights {
       this.routes.delete(one);
       return;
     }
-    const look = 'image' in one ? one.image : one.line;
-    if (this.spare.has(look)) this.spare.get(look)?.push(glider.el);
-    else this.spare.set(look, [glider.el]);
+    this.spare.set(one.image, [...(this.spare.get(one.image) ?? []), glider.el]);
   }
 
   /** Nobody flies. */

@@ -7,9 +7,7 @@
  * @property {number} wholeHeight with the sentence
  * @property {number} scale of the ring's discs
  * @property {boolean} isBare whether it shows the ring alone, without labels
- * @property {boolean} isSideways whether it is a phone held sideways
  * @property {string} part 'board' or 'ring': what stays where both do not fit
- * @property {string} quietPart the same in the quiet view
  * @property {number|null} panelTop where a panel beside the ring begins
  * @property {boolean} hasPanelBelow whether panels stand under the ring
  */
@@ -25,9 +23,7 @@ export function readFrame(style, w, wholeHeight) {
     wholeHeight,
     scale: number('scale') || 1,
     isBare: number('bare') > 0,
-    isSideways: Boolean(word('beside')),
     part: word('part'),
-    quietPart: word('quiet-part'),
     panelTop: word('panel') ? number('panel') * wholeHeight : null,
     hasPanelBelow: Boolean(word('above')),
   };

@@ -102,32 +102,31 @@ function nose(look, {l, w, h, type}, x, y) {
 }
 
 /** The whole way of a message that has words, from its sender along its track to an arrowhead; fainter if it is pale or will not get there.
- * @param {MessageLook} look @param {Pill} pill @param {boolean} [isOrphan] its sender is down, and must not seem to send
- * @returns {Shape[]} */
-export function route(look, pill, isOrphan) {
+ * @param {MessageLook} look @param {Pill} pill @returns {Shape[]} */
+export function route(look, pill) {
   const {l, m, a, b, stop, type, tie, pale} = pill;
   const opacity = pale || (stop < 1 && !m.held) ? FAINT : 1;
   const colour = lineColour(look);
   const [start, end] = l.rims ?? [l.x1, l.x2];
   const isOwnWay = !(l.rims || l.via || tie);
   const between = isOwnWay ? [a.x, a.y, b.x, b.y] : cornersOf(l);
-  const from = !isOwnWay ? {x: start, y: l.y1} : isOrphan ? b : offWords(pill, {x: start, y: l.y1}, a);
+  const from = isOwnWay ? offWords(pill, {x: start, y: l.y1}, a) : {x: start, y: l.y1};
   const to = isOwnWay ? offWords(pill, {x: end, y: l.y2}, b) : {x: end, y: l.y2};
   return [
-    path([from.x, from.y, ...between.slice(from === b ? 2 : 0), to.x, to.y], colour, 1.8, 0.6 * opacity),
+    path([from.x, from.y, ...between, to.x, to.y], colour, 1.8, 0.6 * opacity),
     path(arrowhead(to.x, to.y, l.rims ? {ux: 1, uy: 0} : wayOn(pill), type / 2), colour, 2, opacity),
     ...(tie ? [path([a.x, a.y, tie.x, tie.y], colour, 1.2), ...dot(look, 0.42 * type, tie.x, tie.y)] : []),
   ];
 }
 
 /** Which way a dot goes, for a picture that stands still; one of few says to whom, also if it is lost. @param {Figure} figure @returns {Shape[]} */
-export function heading({x, y, r, l, m, glyph, aims, stop, dead, doomed, isPlain, isOrphan}) {
+export function heading({x, y, r, l, m, glyph, aims, stop, dead, doomed}) {
   const colour = lineColour(glyph);
   const [tipX, tipY] = [x + l.ux * (r + 6), y + l.uy * (r + 6)];
   const isLost = dead || doomed;
-  if (!aims) return isLost || isPlain ? [] : [path(arrowhead(tipX, tipY, l, 4.5), colour, 1.6, glyph.small ? 0.4 : 1)];
+  if (!aims) return isLost ? [] : [path(arrowhead(tipX, tipY, l, 4.5), colour, 1.6, glyph.small ? 0.4 : 1)];
   const [start, end] = l.rims ?? [l.x1, l.x2];
-  const from = isLost && !isOrphan ? [start, l.y1, l.x1, l.y1] : [x + l.ux * r, y + l.uy * r];
+  const from = isLost ? [start, l.y1, l.x1, l.y1] : [x + l.ux * r, y + l.uy * r];
   const part = ((x - l.x1) * l.ux + (y - l.y1) * l.uy) / Math.hypot(l.x2 - l.x1, l.y2 - l.y1);
   const way = l.via ? cornersOf(l, isLost ? 0 : part) : [...from, l.x2, l.y2, end, l.y2];
   const opacity = isLost || (stop < 1 && !m.held) ? FAINT : 1;

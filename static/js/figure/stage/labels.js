@@ -3,8 +3,7 @@
 
 /**
  * @typedef {{left: number, right: number, top: number, bottom: number}} Area
- * @typedef {Area & {x: number, lines: number, hasSlots?: boolean}} Label words stand as near to x as the area allows;
- *   hasSlots: there is room for a quorum's slots under it
+ * @typedef {Area & {x: number, lines: number}} Label words stand as near to x as the area allows
  * @typedef {{x: number, y: number, r: number}} Disc
  * @typedef {{x: number, top: number, lines: number, way: number, worth?: number}} Option way: -1 grows to the left, 1 to the
  *   right, 0 to both sides; worth: less than 1 where words are in the way of messages
@@ -53,7 +52,7 @@ export function rivalOf(area, own, others, type) {
 
 /** As much of a label as has no rival, with short words in its first line or with all lines full. Null if that is too little.
  * @param {Label} label @param {Disc} own @param {Disc[]} others @param {number} type @returns {Label|null} */
-export function ownPart(label, own, others, type) {
+function ownPart(label, own, others, type) {
   const part = {...label};
   while (part.right - part.left >= NARROWEST_EM * type && part.left <= part.x && part.x <= part.right) {
     const line = {...part, bottom: part.top + LINE_EM * type};
@@ -139,9 +138,8 @@ export class Space {
 
 /** Where a node's label may stand, best first: outside the ring, and with all its lines.
  * @param {{x: number, y: number, angle: number}} place @param {number} r @param {number} type @param {number} most lines
- * @param {boolean} [leansOut] whether words under a node at the side keep clear of the way to its lower neighbour
  * @returns {Option[]} */
-export function optionsAround({x, y, angle}, r, type, most, leansOut = false) {
+export function optionsAround({x, y, angle}, r, type, most) {
   const way = Math.cos(angle) > -0.01 ? 1 : -1;
   const sine = Math.sin(angle);
   return [most, 1].slice(0, most).flatMap(lines => {
@@ -155,9 +153,8 @@ export function optionsAround({x, y, angle}, r, type, most, leansOut = false) {
       way,
     }));
     const under = {x, top: y + r + GAP_PX, lines, way: 0, worth: sine < -0.7 ? 0.75 : 1};
-    const outward = leansOut && sine > -0.7 ? [{...under, x: x - way * 0.15 * r, way}] : [];
     const over = {x, top: y - (1 + CROWN_RADII) * r - high - 1, lines, way: 0, worth: sine < -0.7 ? 1 : 0.75};
-    /** @type {Option[]} */ const all = sine > 0.7 ? [under, ...beside] : [...beside, ...outward, under, over];
+    /** @type {Option[]} */ const all = sine > 0.7 ? [under, ...beside] : [...beside, under, over];
     return all.map(one => (lines < most ? {...one, worth: 0.75 * (one.worth ?? 1)} : one));
   });
 }

@@ -9,31 +9,32 @@ import {CROWN_RADII, discsOf, distanceTo, LINE_EM, optionsAround, Space, usualPa
  * @typedef {{type: number, column?: boolean, gutter?: {left: number, right: number}, alone?: boolean,
  *   w: number, h: number, top: number, cx: number, cy: number, ring: number, r: number,
  *   unit: number, clientR: number, narrow: boolean, bare: boolean, nodes: Record<string, Place>,
- *   clients: Record<string, ClientPlace>, more: More|null, isQuiet?: boolean, strip?: number, free?: ClientPlace[],
+ *   clients: Record<string, ClientPlace>, more: More|null, free?: ClientPlace[],
  *   row?: import('../row/layout.js').RowParts, own?: import('../history/client-lanes.js').ClientLanes}} Layout
  *   own: a picture with its own words and colours for messages and clients;
- *   strip: the height at which a quiet ring has its slots, or 0 if they stand beside its nodes; free: places without a client
+ *   free: places without a client
  * @typedef {{x: number, y: number, ids: Set<string>}} More clients for whom there is no room: one place stands for all
- * @typedef {{w: number, h: number, scale: number, top: number, bare: boolean, type: number, alone: boolean, isQuiet: boolean}} Frame
+ * @typedef {{w: number, h: number, scale: number, top: number, bare: boolean, type: number, alone: boolean}} Frame
  */
 
 const MARGIN_PX = 4;
-/** A quiet disc wears its timer outside, up to this many radii. With it, it takes this many times the usual room. */
-export const QUIET_RIM = 1.16;
-const QUIET_GROWTH = 1.3;
+/** A disc wears its timer outside, up to this many radii. */
+const RIM = 1.16;
+/** A node with its timer is this many times as large as `discRadius`, by which lines and clients are sized. */
+const GROWTH = 1.3;
 /** More nodes than these have no labels. */
 const MOST_LABELS = 9;
 /** The ring is tried at these shares of its largest size. */
 const SHARES = Array.from({length: 14}, (_, i) => 1 - 0.04 * i);
-/** The ring always leaves room for two clients, so that no node moves when one comes. A lesson's ring also leaves room
- * for those in the lower corners, if it has any. */
+/** The ring always leaves room for two clients, so that no node moves when one comes. It also leaves room for those in
+ * the lower corners, if it has any. */
 const USUAL_CLIENTS = ['a', 'b'];
-export const CORNERS = 4;
+const CORNERS = 4;
 
 /**
  * @param {number} w @param {number} h room for the ring, without the caption
  * @param {string[]} nodes @param {string[]} clients
- * @param {{scale?: number, top?: number, bare?: boolean, type?: number, alone?: boolean, tall?: boolean, crowded?: boolean, isQuiet?: boolean}} [options] type: the smallest size of
+ * @param {{scale?: number, top?: number, bare?: boolean, type?: number, alone?: boolean, tall?: boolean, crowded?: boolean}} [options] type: the smallest size of
  *   text, in px; bare: no labels, so no room for them; alone: no board is beside the ring, so labels have a second line;
  *   tall: they have it also in a ring that keeps its size for a board; crowded: small clients, three on a side
  * @returns {Layout}
@@ -43,10 +44,10 @@ export function layout(
   h,
   nodes,
   clients,
-  {scale = 1, top = 0, bare = false, type = 16, alone = true, tall = alone, crowded = false, isQuiet = false} = {},
+  {scale = 1, top = 0, bare = false, type = 16, alone = true, tall = alone, crowded = false} = {},
 ) {
-  const frame = {w, h, scale, top, bare, type, alone, isQuiet};
-  const expected = isQuiet && clients.length > USUAL_CLIENTS.length ? clients.slice(0, CORNERS) : USUAL_CLIENTS;
+  const frame = {w, h, scale, top, bare, type, alone};
+  const expected = clients.length > USUAL_CLIENTS.length ? clients.slice(0, CORNERS) : USUAL_CLIENTS;
   const merits = SHARES.map(share => meritOf(arrange(frame, nodes, expected, share)) + share);
   return arrange(frame, nodes, clients, SHARES[merits.indexOf(Math.max(...merits))], tall, crowded);
 }
@@ -84,7 +85,7 @@ function arrange(frame, nodes, clients, share, tall = frame.alone, crowded = fal
   const box = {
     ...{w, h, top, type, bare, alone, ring, r, cx: w / 2, cy, narrow: w < 480},
     unit: Math.max(bare ? 0.55 : 0.72, Math.min(1.7, discRadius(frame) / 36)),
-    clientR: crowded ? type : Math.max((bare ? 0.86 : 1.36) * type, (0.72 * r) / (frame.isQuiet ? QUIET_GROWTH : 1)),
+    clientR: crowded ? type : Math.max((bare ? 0.86 : 1.36) * type, (0.72 * r) / GROWTH),
     nodes: Object.fromEntries(nodes.map((id, i) => [id, places[i]])),
     clients: {},
     more: null,
@@ -92,7 +93,7 @@ function arrange(frame, nodes, clients, share, tall = frame.alone, crowded = fal
   placeClients(box, clients, frame.top, crowded);
   box.alone = tall;
   if (!bare) placeLabels(box, frame.top);
-  return frame.isQuiet ? {...box, r: r / QUIET_RIM, isQuiet: true} : box;
+  return {...box, r: r / RIM};
 }
 
 /** From twelve o'clock, clockwise; two stand side by side. @param {number} n */
@@ -112,7 +113,7 @@ function discRadius({w, h, top, scale, type}) {
 function ringSize(frame, angles, share) {
   const {w, h, top, type} = frame;
   const n = angles.length;
-  const usual = discRadius(frame) * (frame.isQuiet ? QUIET_GROWTH : 1);
+  const usual = discRadius(frame) * GROWTH;
   if (n < 2) return {ring: 0, r: 1.3 * usual, cy: (top + h) / 2};
   const [lowest, widest] = [Math.sin, Math.cos].map(fn => Math.max(...angles.map(fn)));
   const high = h - top - 2 * MARGIN_PX;
@@ -170,19 +171,19 @@ export function withClientAt(box, id, place) {
   const holder = Object.keys(box.clients).find(it => box.clients[it] === place) ?? id;
   const clients = copied({...box.clients, [holder]: box.clients[id], [id]: place});
   const moved = {...box, free, clients, nodes: copied(box.nodes)};
-  if (!box.bare) placeLabels({...moved, r: box.r * (box.isQuiet ? QUIET_RIM : 1)}, box.top);
+  if (!box.bare) placeLabels({...moved, r: box.r * RIM}, box.top);
   return moved;
 }
 
 /** The disc of each node and client. @param {Pick<Layout, 'nodes'|'clients'|'r'|'clientR'>} box
  * @returns {Record<string, import('./labels.js').Disc>} */
-export const ownersOf = ({nodes, clients, r, clientR}) =>
+const ownersOf = ({nodes, clients, r, clientR}) =>
   Object.fromEntries(
     Object.entries({...nodes, ...clients}).map(([id, {x, y}]) => [id, {x, y, r: id in nodes ? r : clientR}]),
   );
 
 /** @param {Layout} box @param {number} top */
-export function placeLabels({w, h, r, clientR, type, alone, narrow, nodes, clients, more, strip}, top) {
+function placeLabels({w, h, r, clientR, type, alone, narrow, nodes, clients, more}, top) {
   const discs = [
     ...Object.values(nodes).flatMap(place => discsOf(place, r)),
     ...Object.values(clients).map(({x, y}) => ({x, y, r: clientR + MARGIN_PX})),
@@ -191,26 +192,20 @@ export function placeLabels({w, h, r, clientR, type, alone, narrow, nodes, clien
   const edge = (narrow ? 1 : 2) * MARGIN_PX;
   const owners = ownersOf({nodes, clients, r, clientR});
   const space = new Space({left: edge, right: w - edge, top, bottom: h}, discs, Object.values(owners), type);
-  const labelNodes = () => {
-    for (const [id, place] of Object.keys(nodes).length <= MOST_LABELS ? Object.entries(nodes) : [])
-      place.label = space.take(optionsAround(place, r, type, alone ? 2 : 1, Boolean(strip)), owners[id]);
-  };
-  // In a room's quiet ring, a client's request and its answer need two lines more than a node needs its best place.
-  const isRoom = strip !== undefined;
-  if (!isRoom) labelNodes();
+  for (const [id, place] of Object.keys(nodes).length <= MOST_LABELS ? Object.entries(nodes) : [])
+    place.label = space.take(optionsAround(place, r, type, alone ? 2 : 1), owners[id]);
   for (const [id, place] of Object.entries(clients))
-    place.label = clientLabel(space, place, owners[id], {isLow: place.y > h / 2, oneLine: isRoom ? 0.5 : 0.85});
-  if (isRoom) labelNodes();
+    place.label = clientLabel(space, place, owners[id], place.y > h / 2);
   space.widen();
 }
 
 /** @param {Space} space @param {ClientPlace} place @param {import('./labels.js').Disc} disc
- * @param {{isLow: boolean, oneLine: number}} options oneLine: what a single line under it is worth, against two */
-function clientLabel(space, {x, y, side}, disc, {isLow, oneLine}) {
+ * @param {boolean} isLow whether it stands in the lower half, where its words may also be above it */
+function clientLabel(space, {x, y, side}, disc, isLow) {
   const {type} = space;
   const away = disc.r + 1.5 * MARGIN_PX;
   const [under, over] = [
-    [2, 1].map(lines => ({x, top: y + away, lines, way: 0, worth: lines > 1 ? 1 : oneLine})),
+    [2, 1].map(lines => ({x, top: y + away, lines, way: 0, worth: lines > 1 ? 1 : 0.85})),
     [2, 1].map(lines => ({x, top: y - away - lines * LINE_EM * type, lines, way: 0, worth: lines > 1 ? 0.9 : 0.8})),
   ];
   const inward = {x: x - side * (disc.r + 2 * MARGIN_PX), top: y - (LINE_EM * type) / 2, lines: 1, way: -side};

@@ -3,19 +3,16 @@
  *
  * | layout | for | the ring |
  * |---|---|---|
- * | quiet | a story in the quiet view | has large discs. The board stands beside or under it |
  * | beside-panel | a lesson or class with a panel in the board's place | is as large as beside a board |
  * | above-panel | a narrow lesson that has panels | keeps its size, also in steps without one |
- * | whole | *Details*, and everything else | has all labels |
+ * | whole | everything else | has the board beside or under it |
  *
  * Where only the board has room, the nodes stand in a column beside it.
  */
 
-import {abovePanel, besidePanel, divide, divideQuiet, divideSideways} from '../board/parts.js';
+import {abovePanel, besidePanel, divide} from '../board/parts.js';
 import {columnLayout} from './column.js';
-import {clientsIn} from './direction.js';
 import {layout, seatingOrder} from './layout.js';
-import {quietLayout, quietSeating} from './quiet.js';
 
 /** @import {Needs} from '../board/needs.js' */
 /** @import {Parts} from '../board/parts.js' */
@@ -35,28 +32,17 @@ import {quietLayout, quietSeating} from './quiet.js';
  * @property {Shot} shot
  * @property {Cast} cast
  * @property {Needs|null} board null if the protocol has none
- * @property {boolean} isValuesOnly whether the ring must label each node with its value where no board does
  * @property {string} chosen 'board' or 'ring', if the viewer has chosen one
  */
-/** @typedef {{name: string, parts: Parts, box: Layout}} LaidOut */
-
-/** The few words of the quiet view are larger by this factor, less a constant that keeps a phone's small. */
-const QUIET_TYPE = 1.22;
+/** @typedef {{parts: Parts, box: Layout}} LaidOut */
 
 /** @param {Staging} staging @returns {LaidOut} */
 export function layOutStage(staging) {
-  const quiet = isQuiet(staging) ? quietOrNone(staging) : null;
-  if (quiet) return quiet;
-  const name = nameOf(staging);
-  const parts = DIVISIONS[name](staging);
+  const parts = DIVISIONS[nameOf(staging)](staging);
   const {board, gutter} = parts;
   const box = board && gutter ? columnBeside(board, gutter, staging) : ringIn(parts, staging);
-  return {name, parts, box};
+  return {parts, box};
 }
-
-/** @param {Staging} staging */
-const isQuiet = staging =>
-  staging.shot.isQuiet && !staging.shot.isDirected && (!staging.isValuesOnly || rowsOf(staging) > 0);
 
 /** @param {Staging} staging */
 function nameOf({frame}) {
@@ -83,23 +69,8 @@ const DIVISIONS = {
   whole: it => divide(it.frame.room, rowsOf(it), partOf(it), it.board?.hasButtons, it.shot.hidden.includes('logs')),
 };
 
-/** Null where the board takes the whole stage. @param {Staging} staging @returns {LaidOut|null} */
-function quietOrNone(staging) {
-  const {frame, shot, cast, board, chosen} = staging;
-  const rows = rowsOf(staging);
-  const sideways = frame.isSideways && !board?.hasButtons ? divideSideways(frame.room, rows) : null;
-  const {top, type: usual} = frame.room;
-  const type = sideways || shot.board === 'whole' ? usual : Math.round(QUIET_TYPE * usual - 1.5);
-  const [room, part] = [{...frame.room, type}, chosen || frame.quietPart];
-  const parts = sideways ?? (shot.board === 'brief' ? divideQuiet(room, rows, part) : divide(room, rows, part));
-  if (!parts.ring) return null;
-  const box = quietLayout(parts.ring, cast.nodes, quietSeating(cast.clients, shot.lit), top, type);
-  return {name: 'quiet', parts, box};
-}
-
 /** The clients that the picture or its sentence is about. @param {Staging} staging */
-const wantedClients = ({shot, cast}) =>
-  [...clientsIn(shot), ...(shot.subject ?? [])].filter(id => cast.clients.includes(id));
+const wantedClients = ({shot, cast}) => shot.seated.filter(id => cast.clients.includes(id));
 
 /** A gutter has room for few clients, so those that matter come first.
  * @param {NonNullable<Parts['board']>} area @param {NonNullable<Parts['gutter']>} gutter @param {Staging} staging */
@@ -120,13 +91,13 @@ function ringIn(parts, staging) {
     bare: frame.isBare,
     alone: !parts.board && !shot.hasPanel && !frame.hasPanelBelow,
     tall: (!parts.board || hidesBoard(shot)) && !hasPanelForBoard(shot),
-    isQuiet: shot.isQuiet,
   };
   /** @param {string[]} clients @param {boolean} crowded */
   const place = (clients, crowded) => layout(w, h, cast.nodes, clients, {...options, crowded});
   const usual = place(cast.clients, false);
-  const isAboutSome = shot.since !== undefined || Boolean(shot.subject);
-  return usual.more && isAboutSome ? seatWanted(place, staging, options.alone) : usual;
+  return usual.more && (shot.since !== undefined || shot.seated.length)
+    ? seatWanted(place, staging, options.alone)
+    : usual;
 }
 
 /** Where not all clients have a seat, those that matter get one, in a crowded ring if that helps.

@@ -1,4 +1,4 @@
-/** Dims and outlines in the picture *Details*. */
+/** Marks what a sentence is about in the picture *Details*. stage.css draws the halos and outlines. */
 
 import {selectorOf} from '../board/names.js';
 

@@ -15,8 +15,8 @@ import {isPartial, wallsOf} from './wall.js';
 /** @typedef {import('../../types.js').NetworkState} Network */
 /** @typedef {import('./messages.js').Line} Line */
 /** @typedef {import('./tracks.js').Taken} Taken */
-/** @typedef {{i18n: import('../../types.js').I18n, isTimed: boolean, absent: string[], healed?: string[][]}} Telling
- *   isTimed: a slow link says its delay; absent: who is not shown; healed: the groups of a partition that has ended */
+/** @typedef {{i18n: import('../../types.js').I18n, isTimed: boolean, absent: string[]}} Telling
+ *   isTimed: a slow link says its delay; absent: who is not shown */
 
 export class Links {
   /** @param {Element} parent */
@@ -28,8 +28,8 @@ export class Links {
 
   /** @param {Layout} box @param {Network} network @param {{src: string, dst: string}|null} hovered @param {Telling} telling */
   draw(box, network, hovered, telling) {
-    const {isTimed, absent, healed, i18n} = telling;
-    const key = [box, network, hovered?.src, hovered?.dst, isTimed, `${absent}`, healed, i18n.lang()];
+    const {isTimed, absent, i18n} = telling;
+    const key = [box, network, hovered?.src, hovered?.dst, isTimed, `${absent}`, i18n.lang()];
     if (this.drawn && key.every((k, i) => k === this.drawn[i])) return;
     this.drawn = key;
     this.root.replaceChildren();
@@ -43,8 +43,6 @@ export class Links {
     this.drawSlow(box, network, telling);
     for (const [a, b] of cutLinks(network, box.column ? [] : Object.keys(box.nodes)))
       this.drawCut(box, a, b, network.cut);
-    for (const [a, b] of healed ? wallsOf(box, healed) : [])
-      svg('line', {class: 'healed', x1: a.x, y1: a.y, x2: b.x, y2: b.y, 'stroke-width': 3 * box.unit}, this.root);
     for (const [a, b] of wallsOf(box, network.groups))
       svg('line', {class: 'bar', x1: a.x, y1: a.y, x2: b.x, y2: b.y, 'stroke-width': 4 * box.unit}, this.root);
     for (const {x, y} of lonelyClients(box, network.groups))

@@ -30,7 +30,6 @@ function lostFigure(messages, event, shown, lasts) {
   const m = messageBeforeDrop(event, messages.ctx.store);
   const figure = m && messages.figureOf(m);
   if (!figure) return [];
-  figure.isOrphan = isOrphan(messages.ctx, shown, m);
   const wall = wallFor(messages, event, m, figure);
   const {at, dead, ...found} = fading(event, m, shown.time, effectDuration(shown.speed), wall);
   const fades = dead && !(lasts && !figure.glyph.small);
@@ -44,10 +43,6 @@ function lostFigure(messages, event, shown, lasts) {
   const doomed = !dead && !wall && (!shown.playing || isTold);
   return left > 0 ? [{...figure, ...dotAt(figure, at, stop), pill: undefined, at, stop, left, dead, doomed}] : [];
 }
-
-/** In the room's picture, no line ties a message to a sender that is down.
- * @param {Messages['ctx']} ctx @param {Shown} shown @param {Message} m */
-export const isOrphan = (ctx, {view}, m) => ctx.shot?.board === 'brief' && view?.nodes[m.src]?.status === 'crashed';
 
 /** Crosses that stand still make way for pills and, where their lines have room, for other words.
  * @param {Figure[]} figures @param {import('./tracks.js').Taken[]} words */

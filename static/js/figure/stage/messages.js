@@ -10,38 +10,34 @@ import {MAX_FRAME_MS} from '../../core/frame-timing.js';
 import {leaders} from '../../core/leaders.js';
 import {markOfMessage} from '../../core/pending.js';
 import {share} from '../../core/reduce.js';
-import {quietColour} from './cargo.js';
 import {crossPlace, saidBy, toldOfLosses, withoutLostCopies} from './said.js';
 import {wayBetween} from './detours.js';
 import {endOf, Fading, isResent, messageBeforeDrop, requestOf, rulesBehind} from './effects.js';
 import {Flights} from './flights.js';
-import {cross, heading, lineColour, outline, route, spoken} from './glyphs.js';
-import {clearCrosses, isOrphan, lostFigures} from './lost.js';
+import {cross, heading, outline, route, spoken} from './glyphs.js';
+import {clearCrosses, lostFigures} from './lost.js';
 import {inFocus, measures} from './measures.js';
 import {flyingMessages, isSeparated} from './facts.js';
-import {isRoomPicture} from './model.js';
 import {isIdle} from './weight.js';
 import {calmed, MOST_READ, planPills, sampleOf} from './pills.js';
 import {relevantOf} from './relevant.js';
+import {isDirected} from './shot.js';
 import {boundsOf, Sheet} from './sheet.js';
 import {Stamps} from './stamps.js';
 import {timerSpots} from './timer-spots.js';
 import {clearOf, crownsOf, dotAt, freePlace, lengthOf, placeAt} from './tracks.js';
-import {drawTrails, measureTrails} from './trails.js';
 import {wallAt, wallsOf} from './wall.js';
 
 /** @import {Ctx, Event, Message, MessageLook} from '../../types.js' */
 /** @typedef {import('./layout.js').Layout} Layout */
 /** @typedef {NonNullable<ReturnType<typeof import('./layout.js').line>>} Line */
-/** @typedef {{line: string, pale: boolean, l: Line, end: Figure|null, count: number}} Trail
- *   what goes the same way in one colour has one trail, as long as the farthest of them has come */
-/** @typedef {{m: Message, id: number, l: Line, glyph: MessageLook, image: ImageBitmap, trail: Trail, r: number,
+/** @typedef {{m: Message, id: number, l: Line, glyph: MessageLook, image: ImageBitmap, r: number,
  *   at: number, waiting: boolean, stands: boolean, x: number, y: number, words: string, stop: number, head: number, aims?: boolean, pill?: Pill,
- *   centre: {x: number, y: number}, left: number, dead: boolean, doomed?: boolean, isPast?: boolean, isPlain?: boolean, isOrphan?: boolean, mark?: string}} Figure stands: at a partition's wall; stop: the share of its line
+ *   centre: {x: number, y: number}, left: number, dead: boolean, doomed?: boolean, isPast?: boolean, mark?: string}} Figure stands: at a partition's wall; stop: the share of its line
  *   at which it ends; head: the share at which its dot sets out, apart from others; aims: its dot's
  *   way is drawn to the end; centre: its pill's; dead: it was lost here, and fades until nothing is `left`;
- *   doomed: it is dropped but still flies, and the picture stands still; isPast: it has been delivered; isPlain: its dot has no tip;
- *   isOrphan: its sender is down; mark: what is arranged for it */
+ *   doomed: it is dropped but still flies, and the picture stands still; isPast: it has been delivered;
+ *   mark: what is arranged for it */
 /** @typedef {import('./pills.js').Pill} Pill */
 
 /** So many are drawn on whole pixels: at half the cost, and no eye follows a single one. */
@@ -70,7 +66,6 @@ export class Messages {
     this.ctx = ctx;
     this.stamps = new Stamps(getComputedStyle(canvas), 1);
     /** @type {Map<string, Line|null>} */ this.lines = new Map();
-    /** @type {Map<string, Trail>} */ this.trails = new Map();
     /** @type {WeakMap<Message, Figure|null>} */ this.known = new WeakMap();
     /** @type {any} whose glyphs the figures wear */ this.lens = null;
     /** @type {Figure[]} as they were drawn last: what can be hit */ this.figures = [];
@@ -121,14 +116,7 @@ export class Messages {
     if (taken) clearCrosses([...this.figures, ...gone], taken);
     const fly = playhead.canGlide && !playhead.reduced() && this.onlyFly(shown, gone);
     const flying = fly ? [...this.figures, ...this.leavingSoon(shown)] : this.figures;
-    const trails = measureTrails([...this.trails.values()], this.box?.isQuiet ? [] : flying.filter(({pill}) => !pill));
-    if (fly)
-      flights.show(
-        flying,
-        trails,
-        {time: shown.time, flow: playhead.flow, until: playhead.flowsUntil},
-        this.ratio ?? 1,
-      );
+    if (fly) flights.show(flying, {time: shown.time, flow: playhead.flow, until: playhead.flowsUntil}, this.ratio ?? 1);
     else flights.clear();
     const drawn = fly ? [] : this.figures;
     if (!drawn.length && !gone.length) return this.sheet.clear();
@@ -136,9 +124,7 @@ export class Messages {
     const all = [...gone, ...drawn];
     this.sheet.turn(boundsOf(all));
     pen.imageSmoothingEnabled = drawn.length < CROWD;
-    if (!fly) drawTrails(pen, trails);
-    for (const one of all)
-      if (one.pill) this.stamps.paint(pen, route(one.glyph, one.pill, one.isOrphan), this.opacityOf(one));
+    for (const one of all) if (one.pill) this.stamps.paint(pen, route(one.glyph, one.pill), this.opacityOf(one));
     for (const figure of all) if (!figure.pill) this.drawHeading(figure, shown);
     for (const {x, y, w, h} of words) pen.clearRect(x - w / 2 - 1, y - h / 2 - 1, w && w + 2, h + 2); // lines pass behind words
     for (const figure of all) if (!figure.pill) this.drawDot(figure);
@@ -152,7 +138,7 @@ export class Messages {
     const {box, ctx} = this;
     if (!box || box.column || !view || (playing && time < (ctx.shot?.restsAt ?? Infinity))) return null;
     const taken = [...written(), ...crownsOf(box, leaders(view, ctx.lens))];
-    const isStory = isRoomPicture(ctx) && ctx.shot?.message && !ctx.shot.isDirected && !ctx.shot.isArranging;
+    const isStory = ctx.shot?.traffic === 'wave' && ctx.shot.message && !ctx.shot.isArranging;
     for (const figure of this.figures.filter(({m}) => !m.held)) {
       figure.doomed ||= Boolean(isStory) && figure.stop < 1;
       Object.assign(figure, clearOf(taken, figure));
@@ -167,13 +153,13 @@ export class Messages {
     if (box.row) return; // it has no room for pills, and labels the messages that wait
     const {said, pills} = this.plan;
     const {shot} = this.ctx;
-    const followed = shot?.isDirected && this.ctx.journey?.messages; // the others are pale dots
+    const followed = isDirected(shot) && this.ctx.journey?.messages; // the others are pale dots
     const isOther = (/** @type {string} */ id) => shot?.client && view?.nodes[id]?.client && id !== shot.client;
     const all = figures.filter(
       ({m, words, glyph, id, dead}) =>
         words &&
         id !== shot?.message &&
-        (shot?.wordsOthers ?? true) &&
+        (shot?.traffic !== 'wave' || shot.isArranging || shot.lost) &&
         (shot?.isArranging || !(isOther(m.src) || isOther(m.dst))) &&
         (!glyph.small || !playing || pills.has(id)) &&
         (!followed || dead || followed.has(id)),
@@ -256,7 +242,6 @@ export class Messages {
   forget() {
     this.lens = this.ctx.lens;
     this.known = new WeakMap();
-    this.trails.clear();
     this.plan = {said: [], pills: new Map()};
   }
 
@@ -270,7 +255,7 @@ export class Messages {
       const figure = this.figureOf(m);
       if (!figure || this.box?.own?.isSpent(m)) continue;
       const mark = markOfMessage(this.ctx, m);
-      Object.assign(figure, {pill: undefined, mark, doomed: mark === 'drop', isOrphan: isOrphan(this.ctx, shown, m)});
+      Object.assign(figure, {pill: undefined, mark, doomed: mark === 'drop'});
       this.move(figure, shown.time, 0);
       figures.push(figure);
       if (m.held || figure.waiting) still.push(figure);
@@ -326,21 +311,14 @@ export class Messages {
     const l = this.box?.row ? this.box.row.wayOf(m) : this.lineOf(m.src, m.dst);
     if (!l) return null;
     const look = this.lookOf(m);
-    const isQuiet = !look.small && (isResent(m, this.ctx.store) || isIdle(m, this.ctx.lens, this.ctx.store));
-    const isMute = look.small || (isQuiet && look.idle);
-    const glyph = isQuiet ? {...look, small: true} : look;
+    const saysLittle = !look.small && (isResent(m, this.ctx.store) || isIdle(m, this.ctx.lens, this.ctx.store));
+    const isMute = look.small || (saysLittle && look.idle);
+    const glyph = saysLittle ? {...look, small: true} : look;
     const box = /** @type {Layout} */ (this.box);
     const r = Math.min(0.47 * box.type, Math.max(4.5, 0.3 * box.r)) * (glyph.small ? 0.65 : 1);
-    const key = `${glyph.color} ${glyph.small} ${m.src}>${m.dst}`;
-    let trail = this.trails.get(key);
-    if (!trail) {
-      trail = {line: this.stamps.colour(lineColour(glyph)), pale: glyph.small, l, end: null, count: 0};
-      this.trails.set(key, trail);
-    }
     return {
-      ...{m, id: m.id, l, glyph, r, trail, image: this.stamps.imageOf(glyph, r)},
+      ...{m, id: m.id, l, glyph, r, image: this.stamps.imageOf(glyph, r)},
       words: box.bare || (isMute && !inFocus(this.ctx, 'message').includes(m.type)) ? '' : this.wordsOf(m),
-      isPlain: box.isQuiet && !box.column,
       head: m.at ? 0 : Math.min(MOST_HEAD, box.column ? 1 : (HEAD_RADII * r) / lengthOf(l)),
       ...{at: 0, stop: 1, waiting: false, stands: false, x: 0, y: 0, centre: {x: 0, y: 0}, left: 1, dead: false},
     };
@@ -362,9 +340,7 @@ export class Messages {
   /** A yes to a heartbeat says as little as the heartbeat. @param {Message} m @returns {MessageLook} */
   lookOf(m) {
     const {lens, store} = this.ctx;
-    const own = {...lens.message(m), ...(this.box?.own && {color: this.box.own.colourOf(m)})};
-    const isCalm = isRoomPicture(this.ctx) && !lens.isStore;
-    const look = isCalm ? {...own, color: quietColour(m, own.color, Boolean(lens.isLeaderless))} : own;
+    const look = {...lens.message(m), ...(this.box?.own && {color: this.box.own.colourOf(m)})};
     const request = look.reply && look.ok && !look.small && requestOf(m, store);
     return request && lens.message(request).small ? {...look, small: true} : look;
   }

@@ -1,13 +1,11 @@
 /** From a view to what the figures show: the one place where the stage asks the lens about state. */
 
 import {clientName, statusWord} from '../../core/words.js';
-import {roleAt} from '../board/headed.js';
-import {wordsOf} from '../board/shapes.js';
+import {roleAt, standingOf} from '../board/headed.js';
 import {lastOutput} from '../../lenses/zookeeper/output.js';
 import {shortPath} from '../../lenses/shared/znode-requests.js';
 import {candidateHue, shortText} from '../../lenses/values.js';
 import {hasFace} from '../faces.js';
-import {askedBy} from './asked.js';
 import {clockText, patienceOf, ringOf} from './facts.js';
 import {inFocus, measureOfClient} from './measures.js';
 import {markOf, pendingVerb} from '../../core/pending.js';
@@ -28,7 +26,7 @@ export function nodeModel(ctx, view, id, time, box, recent, about) {
   const state = (about && lens.stateAbout?.(service.state, about)) || service.state;
   const here = {view, id, time, i18n};
   const down = node.status === 'crashed';
-  const standing = down ? 'follows' : lens.standing(state);
+  const standing = down ? 'follows' : standingOf(lens, state);
   /** @type {import('../../types.js').NodeSign[]} */
   const signs = down ? [] : [...byzantineSigns(node, i18n), ...lens.signs(state, here)];
   const lines = down ? [] : lens.lines(state, here);
@@ -39,8 +37,7 @@ export function nodeModel(ctx, view, id, time, box, recent, about) {
   const value =
     (down && !keepsValue) || standing === 'looks' ? '' : holdingText(holding) || lens.centre(state, i18n, here);
   const told = pendingVerb(ctx, id);
-  const timesOut = markOf(ctx, id) === 'timer' || Boolean(ctx.shot?.early?.includes(id));
-  const causes = ctx.shot?.causes;
+  const timesOut = markOf(ctx, id) === 'timer' || Boolean(ctx.shot?.timingOut.includes(id));
   const player = ctx.players?.[id] ?? ''; // in a class
   const words = [
     roleText(ctx, view, id, state, signs),
@@ -55,19 +52,13 @@ export function nodeModel(ctx, view, id, time, box, recent, about) {
     standing: lens.isObserver?.(id) ? 'observes' : standing,
     isOutside: Boolean(lens.isOutsider?.(id, statesOf(view, lens))),
     down,
-    signs:
-      holding?.locked && !signs.some(s => s.sign === 'lock') ? [...signs, {sign: 'lock', title: holding.title}] : signs,
+    signs: withPadlock(signs, holding),
     eraText: down ? '' : eraWords(ctx, state),
     lines,
     value,
-    ...(isRoomPicture(ctx) && {mostSigns: 1}),
-    balance: lens.balance?.(state, here),
     timer: timesOut ? 1 : ringOf(lens, node, time),
-    busy: service.busyUntil > time,
     flash: flashOf(ctx, id, recent),
     chosen: timesOut || ctx.selection.get().node === id,
-    isFallen: Boolean(ctx.shot?.hasCrowns && causes?.fallen.includes(id)),
-    causeText: causes?.restarted.includes(id) ? i18n.t('stage.status.restarted') : '',
     roleText: (told === 'crash' ? [i18n.t('stage.status.crashed')] : words)
       .slice(player ? 1 : 0, box.alone ? undefined : 1)
       .filter(Boolean)
@@ -84,9 +75,6 @@ export function nodeModel(ctx, view, id, time, box, recent, about) {
     ),
   };
 }
-
-/** Whether the ring is a quiet one of few words, in which marks take the place of words. @param {Ctx} ctx */
-export const isRoomPicture = ({shot}) => shot?.board === 'brief';
 
 /** @param {View} view @param {import('../../types.js').Lens} lens */
 const statesOf = (view, {service}) => Object.values(view.nodes).flatMap(({services}) => services[service]?.state ?? []);
@@ -108,6 +96,13 @@ function backedHue(lens, view, state) {
  *  @returns {import('../../types.js').NodeSign[]} */
 const byzantineSigns = ({byzantine}, i18n) =>
   byzantine ? [{sign: 'lies', title: i18n.t('stage.lies', {lie: i18n.t(`stage.lie.${byzantine}`)})}] : [];
+
+/** One padlock stands for all locks. @param {import('../../types.js').NodeSign[]} signs
+ * @param {import('../../types.js').Holding|null} holding */
+function withPadlock(signs, holding) {
+  const lock = signs.find(({sign}) => sign === 'lock') ?? (holding?.locked && holding);
+  return [...(lock ? [{sign: 'padlock', title: lock.title}] : []), ...signs.filter(({sign}) => sign !== 'lock')];
+}
 
 /** An account and its balance. @param {import('../../types.js').Holding|null} holding */
 const holdingText = holding => (holding ? `${holding.label} ${holding.value}`.trim() : '');
@@ -189,10 +184,7 @@ export function clientModel(ctx, view, id, time) {
   const {state = {}} = node.services[lens.client] ?? {};
   const told = node.status === 'up' ? (lens.told?.(state, {view, id, time, i18n}) ?? null) : null;
   const measure = measureOfClient(ctx, view, id, time);
-  const hasRequest = isRoomPicture(ctx) && !told?.kind;
-  const request = hasRequest ? askedBy(ctx, view, id) : null;
   const own =
-    (request && [request.request, request.answer].map(([longest]) => wordsOf(longest)).join(', ')) ??
     told?.note ??
     (node.status === 'up' ? clientNote(lens, i18n, state) || null : i18n.t(`stage.status.${node.status}`));
   const note = own ?? outputNote(ctx, state, id);
@@ -204,14 +196,12 @@ export function clientModel(ctx, view, id, time) {
     asked: pendingVerb(ctx, id),
     waiting: patienceOf(lens, node, time),
     note,
-    isOutput: own === null && state.phase !== 'closed',
     watching,
     onlyWatches: !told && onlyWatches(ctx, state, id),
     watchedPaths: watching && i18n.t('stage.client.watches', {paths: lens.watches?.(state).join(', ')}),
     measure,
     told,
-    request,
-    hasFace: hasFace(id) || isRoomPicture(ctx),
+    hasFace: hasFace(id),
     chosen: ctx.selection.get().node === id,
     isRunning: isRunning(ctx),
     aria: [i18n.t(note ? 'stage.client.aria' : 'stage.client.name', {client: id, note}), watching, measure[0]]
@@ -240,11 +230,12 @@ function clientNote(lens, i18n, state) {
 /** The name of a sequential znode, which a label spells as messages and the board do. */
 const SEQUENTIAL = /[\w/.-]*(?<!\d)0\d{9}\b/g;
 
-/** In a lesson, what a client of ZooKeeper has printed last: a room has its terminals for that.
+/** In a lesson without terminals, what a client of ZooKeeper has printed last.
  * @param {Ctx} ctx @param {import('../../types.js').Fields} state @param {string} id */
-function outputNote({shot, i18n}, {output, phase, typing, tasks = {}}, id) {
-  if (!shot?.isDirected || !output?.length) return '';
+function outputNote({direction, i18n}, {output, phase, typing, tasks = {}}, id) {
+  if (!direction || !output?.length) return '';
   if (phase === 'closed') return i18n.t('stage.client.no-session');
+  if (direction.hasShell && !direction.asks) return '';
   const [oldest] = Object.keys(tasks);
   if (!typing && output.at(-1).task < Number(oldest)) return ''; // an earlier program has printed it
   const lines = output.map((/** @type {{text: string}} */ {text}) => ({text: text.replace(SEQUENTIAL, shortPath)}));

@@ -1,5 +1,5 @@
 /**
- * The figures of nodes and clients: a disc with the name inside, the role as border and badge, a timer in the rim, and a
+ * The figures of nodes and clients: a disc with the name inside, the role as border and badge, a timer around it, and a
  * few words beside it. A figure is made once; drawing changes only what differs.
  */
 
@@ -8,7 +8,7 @@ import {nameIn, fitText, textWidth} from '../../core/widths.js';
 import {drawShapes} from '../board/shapes.js';
 import {appleShape} from '../board/apples.js';
 import {Bust} from './bust.js';
-import {areaOf, WANTED_EM} from './labels.js';
+import {WANTED_EM} from './labels.js';
 import {jolt, land} from './motion.js';
 import {Signs, Words} from './notes.js';
 
@@ -18,21 +18,22 @@ import {Signs, Words} from './notes.js';
 const STEP = 3;
 /** The radius for which widths of lines and badges are given, in px. */
 const USUAL_RADIUS_PX = 32;
+/** The width of a timer's ring, and its distance from the disc. */
+const RIM_PX = 5.5;
 /** The word for a crash shrinks this far before it is left out. */
 const SMALL_EM = 0.85,
   MIN_TYPE_PX = 12;
 /** The size of a value that has its label to itself. */
 const LARGE_EM = 1.6;
 
-/** A crown for who leads, a toppled one for a leader that has crashed, an eye for who only observes: a shape besides the border.
+/** A crown for who leads, an eye for who only observes: a shape besides the border.
  * @type {Record<string, string>} */
 const BADGES = {
   leads: 'M-12 0 L-14 -14 L-6 -8.5 L0 -17.5 L6 -8.5 L14 -14 L12 0 Z',
-  fallen: 'M-22.5 7 L-32 -3 L-22.5 -3.5 L-22.5 -14 L-12.5 -10 L-8.5 -19.5 L-2.5 -6.5 Z',
   observes: 'M-13 -5 Q0 -19 13 -5 Q0 9 -13 -5 Z M-2 -5 a2 2 0 1 0 4 0 a2 2 0 1 0 -4 0 Z',
 };
 /** @type {Record<string, number>} */
-const BORDERS_PX = {leads: 5, holds: 5, looks: 3};
+const BORDERS_PX = {holds: 5, looks: 3};
 
 /** A cross or two bars. @param {string} status */
 const statusSigns = status => (status === 'crashed' || status === 'paused' ? [{sign: status, title: ''}] : []);
@@ -54,6 +55,7 @@ export class NodeFigure {
   constructor(id, parent) {
     this.id = id;
     this.root = svg('g', {class: 'node', role: 'button', tabindex: 0, 'data-node': id}, parent);
+    this.spot = svg('circle', {class: 'spot'}, this.root);
     this.selected = svg('circle', {class: 'selected'}, this.root);
     this.flash = svg('circle', {class: 'flash'}, this.root);
     this.body = svg('circle', {class: 'body'}, this.root);
@@ -89,12 +91,12 @@ export class NodeFigure {
     this.box = box;
     this.isNamed = words === this.id;
     set(this.root, {transform: `translate(${x} ${y})`});
-    const [rim, width, over] = box.isQuiet ? [5.5, 5.5, 7] : [-4.5, 3.5, 0];
-    set(this.selected, {r: r + (7 + over / 2) * scale});
-    for (const circle of [this.track, this.timer]) set(circle, {r: r + rim * scale, 'stroke-width': width * scale});
+    set(this.spot, {r: column ? 0 : 1.42 * r});
+    set(this.selected, {r: r + 10.5 * scale});
+    for (const circle of [this.track, this.timer]) set(circle, {r: r + RIM_PX * scale, 'stroke-width': RIM_PX * scale});
     text(this.name, words);
     set(this.name, {'font-size': size});
-    set(this.badge, {transform: `translate(0 ${-r - (over * scale) / 2}) scale(${box.isQuiet ? 1.3 * scale : scale})`});
+    set(this.badge, {transform: `translate(0 ${-r - 3.5 * scale}) scale(${1.3 * scale})`});
     this.words.place(column ? undefined : label, type);
   }
 
@@ -105,18 +107,18 @@ export class NodeFigure {
   draw(model, turns = true) {
     const {r, column} = /** @type {Layout} */ (this.box);
     set(this.root, {
-      class: `node ${model.status} ${model.standing}${model.isOutside ? ' outside' : ''}${model.busy ? ' busy' : ''}${model.chosen ? ' chosen' : ''}${model.waitsFor ? ' waits' : ''}${model.told ? ` told-${model.told}` : ''}`,
+      class: `node ${model.status} ${model.standing}${model.isOutside ? ' outside' : ''}${model.chosen ? ' chosen' : ''}${model.told ? ` told-${model.told}` : ''}`,
       ...nameOf(this, model, `${model.status} ${model.standing}`),
     });
     this.body.style.fill = model.backs ? `var(--${model.backs})` : '';
     set(this.border, {r, 'stroke-width': ((BORDERS_PX[model.standing] ?? 0) * r) / USUAL_RADIUS_PX});
-    const badge = BADGES[model.isFallen ? 'fallen' : model.standing];
+    const badge = BADGES[model.standing];
     set(this.badge, {class: badge ? 'badge' : 'badge none', d: badge ?? ''});
     this.drawTimer(model.timer, turns);
     this.drawMoments(model, r);
     this.drawLabel(model);
     const signs = [...statusSigns(model.status), ...(column ? [] : model.signs)];
-    this.signs.draw(signs.slice(0, model.mostSigns), r, model.isLively && Boolean(this.was));
+    this.signs.draw(signs, r, model.isLively && Boolean(this.was));
     this.react(model, r);
   }
 
@@ -130,11 +132,10 @@ export class NodeFigure {
   }
 
   /** Its role, or who plays it; and where no board tells them, its term and its value. @param {any} model */
-  drawLabel({player, down, roleText, eraText, value, prefersValue}) {
+  drawLabel({player, down, roleText, eraText, value}) {
     const {words} = this;
     const who = [this.isNamed ? '' : this.id, player].map(name => fitText(name, words.type, words.room));
-    const dropsEra = prefersValue && value && words.fits(value) && !words.fits(`${eraText} · ${value}`);
-    const state = this.box?.alone ? words.join([dropsEra ? '' : eraText, value]) : '';
+    const state = this.box?.alone ? words.join([eraText, value]) : '';
     const brief = roleText.replace(/ [A-Z]\w+$/, ''); // “standby” for “standby NameNode”
     const role = words.join([...who, ...roleText.split(' · ')]) || words.join([brief]);
     const small = Math.max(MIN_TYPE_PX, SMALL_EM * words.type);
@@ -177,23 +178,12 @@ const BAD_NEWS = new Set(['stale', 'undone']);
 /** What a read has brought. */
 const APPLES = new Set(['fresh', 'stale', 'none']);
 
-/** A pale ground for a client's words, tied to its disc, so that a server's label near them is not read as their next line.
- * @param {Words} words @param {number} r the disc's radius @param {number} w the ring's width */
-function bubbleAround({written, origin, type}, r, w) {
-  if (!written.length) return '';
-  const areas = written.map(({x, y, w, h}) => areaOf({x: x - origin.x, y: y - origin.y, w, h}));
-  const left = Math.max(1 - origin.x, Math.min(...areas.map(it => it.left)) - 0.3 * type);
-  const right = Math.min(w - 1 - origin.x, Math.max(...areas.map(it => it.right)) + 0.3 * type);
-  const [top, bottom] = [areas[0].top - 0.15 * type, areas[areas.length - 1].bottom + 0.2 * type];
-  const tip = top > r ? `H${-0.3 * type}L0 ${r}L${0.3 * type} ${top}` : '';
-  return `M${left} ${top}${tip}H${right}V${bottom}H${left}Z`;
-}
-
 export class ClientFigure {
   /** @param {string} id @param {Element} parent */
   constructor(id, parent) {
     this.id = id;
     this.root = svg('g', {class: 'client', role: 'button', tabindex: 0, 'data-node': id}, parent);
+    this.spot = svg('circle', {class: 'spot'}, this.root);
     this.selected = svg('circle', {class: 'selected'}, this.root);
     this.body = svg('circle', {class: 'body'}, this.root);
     this.wait = svg('circle', {class: 'wait', pathLength: 100}, this.root);
@@ -201,7 +191,6 @@ export class ClientFigure {
     this.name = svg('text', {class: 'name'}, this.root);
     this.root.append(' '); // its visible words, read as one text, are then part of its name
     this.note = svg('g', {class: 'note'}, this.root);
-    this.bubble = svg('path', {class: 'bubble'}, this.note);
     this.words = new Words(this.note, ['', '']);
     this.signs = new Signs(this.root);
     this.apples = svg('g', {class: 'apples', 'aria-hidden': 'true'}, this.root);
@@ -222,6 +211,7 @@ export class ClientFigure {
     this.box = box;
     set(this.root, {transform: `translate(${place.x} ${place.y})`});
     set(this.body, {r});
+    set(this.spot, {r: 1.3 * r});
     set(this.selected, {r: 1.3 * r});
     set(this.wait, {r: 1.15 * r, 'stroke-width': 0.11 * r});
     set(this.apples, {transform: `translate(${-place.side * r * 1.55} 0)`});
@@ -230,7 +220,7 @@ export class ClientFigure {
 
   /** @param {any} model */
   draw(model) {
-    const {clientR: r, type, column, w} = /** @type {Layout} */ (this.box);
+    const {clientR: r, type, column} = /** @type {Layout} */ (this.box);
     const {words, size} = nameIn(model.name, r, type);
     text(this.name, words);
     set(this.name, {'font-size': size, ...this.bust.draw(model, words, r, type)});
@@ -240,29 +230,16 @@ export class ClientFigure {
     });
     this.drawTimer(model.waiting);
     const kind = column ? '' : (model.told?.kind ?? '');
-    const {request} = model;
-    set(this.note, {class: `note${BAD_NEWS.has(kind) ? ` ${kind}` : ''}${request ? ` asked ${request.outcome}` : ''}`});
+    set(this.note, {class: `note${BAD_NEWS.has(kind) ? ` ${kind}` : ''}`});
     drawShapes(
       this.apples,
       APPLES.has(kind) ? [appleShape(kind === 'none' ? 'hollow' : kind, 0, 0, 0.056 * r)] : [],
       false,
     );
-    if (request) this.drawRequest(request);
-    else if (model.isSilent) this.words.draw([]);
+    if (model.isSilent) this.words.draw([]);
     else this.drawLabel(model, words === model.name);
-    const other = kind === 'locks' ? 'lock' : kind === 'watches' || model.watching ? 'watches' : '';
-    const sign = request && this.written.length < 2 ? request.sign : other; // a second line says the same
+    const sign = kind === 'locks' ? 'lock' : kind === 'watches' || model.watching ? 'watches' : '';
     this.signs.draw([...statusSigns(model.status), ...(sign && !column ? [{sign, title: model.watching}] : [])], r);
-    set(this.bubble, {d: request ? bubbleAround(this.words, r, w) : ''});
-  }
-
-  /** A single line has the answer, unless the sign on the rim says all of that. Such an answer is never cut short.
-   * @param {import('../../lenses/shared/asked.js').Asked} asked */
-  drawRequest({request, answer, isPlain}) {
-    const {words} = this;
-    const lines = words.label?.lines === 1 && !isPlain ? [answer] : [request, answer];
-    if (isPlain && !words.fits(answer[0][0].text)) lines.pop();
-    words.draw(lines.map(forms => words.fitting(forms)));
   }
 
   /** What it asks or was told, over a measure or its watches. In a single line, a measure goes first, and old news last.

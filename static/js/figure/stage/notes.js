@@ -1,24 +1,12 @@
 /** What stands at a disc: the words beside it, and signs on its rim (a lock, a cross). */
 
-import {replace, set, svg, text} from '../../core/dom.js';
+import {set, svg, text} from '../../core/dom.js';
 import {fitClauses, fitTwoLines, textWidth} from '../../core/widths.js';
 import {LINE_EM} from './labels.js';
 import {pop} from './motion.js';
 import {PADLOCK} from '../board/padlock.js';
-import {drawShapes, fittingPhrase, spanShapes, wordsOf} from '../board/shapes.js';
 
 /** @typedef {import('./labels.js').Label} Label */
-
-/** @typedef {import('../../lenses/shared/boards/types.js').Phrase} Phrase */
-
-/** @param {Element} element a line @param {Phrase} phrase */
-function drawPhrase(element, phrase) {
-  replace(element, JSON.stringify(phrase), () => {
-    const whole = svg('tspan');
-    drawShapes(whole, spanShapes(phrase), false);
-    return [whole];
-  });
-}
 
 /** The lines of a label. */
 export class Words {
@@ -61,21 +49,14 @@ export class Words {
     return /#\d/.test(named.join('')) ? named : numbered;
   }
 
-  /** @param {Phrase[]} forms the longest first */
-  fitting(forms) {
-    return fittingPhrase(forms, this.room, this.type);
-  }
-
-  /** @param {(string|Phrase)[]} lines each of which fits @param {number} [type] larger than usual, for a single line */
+  /** @param {string[]} lines each of which fits @param {number} [type] larger than usual, for a single line */
   draw(lines, type = this.type) {
     const {label} = this;
     let row = 0;
     this.written = [];
     this.lines.forEach((element, i) => {
-      const line = label && row < label.lines ? (lines[i] ?? '') : '';
-      const words = typeof line === 'string' ? line : wordsOf(line);
-      if (typeof line === 'string') text(element, line);
-      else drawPhrase(element, line);
+      const words = label && row < label.lines ? (lines[i] ?? '') : '';
+      text(element, words);
       if (!label || !words) return;
       const half = textWidth(words, type) / 2;
       const [x, anchor] =
@@ -107,7 +88,6 @@ const SIGNS = {
   crashed: 'M-5 -5 L5 5 M5 -5 L-5 5',
   paused: 'M-3.2 -5 V5 M3.2 -5 V5',
   watches: 'M-8 0 Q0 -9 8 0 Q0 9 -8 0 Z M-1 0 a1 1 0 1 0 2 0 a1 1 0 1 0 -2 0 Z',
-  unknown: 'M-3.6-3a3.6 3.6 0 1 1 5.2 3.2q-1.6.7-1.6 2.2m0 3.8v.1',
   flag: 'M-5 9 V-8 L6 -4.5 L-5 -1',
 };
 

@@ -1,6 +1,7 @@
 /** What a pointer does on the stage: a click crashes or restarts a server, a touch on a message stops time or loses it, a drag
  * partitions the ring, and the rest opens menus. */
 
+import {wantsDetails} from '../choice.js';
 import {button, hide, icon, set, svg, text} from '../../core/dom.js';
 import {gestures, splitByLine} from './gestures.js';
 import {messageInWords} from './sentences.js';
@@ -87,14 +88,14 @@ export class Pointing {
     const {actions, hands, playhead, showing} = this.ctx;
     return (
       actions?.enabled('message.touch') === true &&
-      Boolean(this.stage.surface?.isQuiet || showing.ofLesson || playhead.playing || hands?.collectsMarks)
+      Boolean(!wantsDetails(this.ctx) || showing.ofLesson || playhead.playing || hands?.collectsMarks)
     );
   }
 
   /** Whether a tap has missed a message. @param {Target} t @param {number} x @param {number} y */
   isNearMessage({kind}, x, y) {
     const {surface} = this.stage;
-    const isGround = !kind || (kind === 'link' && surface?.isQuiet);
+    const isGround = !kind || (kind === 'link' && !wantsDetails(this.ctx));
     return isGround && this.touchesMessages && Boolean(surface?.messageAt(x, y, STOP_PX));
   }
 

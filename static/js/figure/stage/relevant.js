@@ -5,6 +5,7 @@
 
 import {bodyOf} from '../../core/events.js';
 import {isCopyOf} from './touchable.js';
+import {isDirected} from './shot.js';
 import {ends, namesOf} from './direction.js';
 
 /** @import {Ctx, Message} from '../../types.js' */
@@ -18,8 +19,8 @@ export function relevantOf(figures, ctx, time, isChosen) {
   if (shot?.isArranging || shot?.lost) return touchable(figures, ctx);
   const restsAt = shot?.restsAt;
   if (!shot || restsAt === undefined) return figures;
-  const subject = new Set(shot.isDirected ? inLesson(figures, shot, store) : inStory(figures, shot, store));
-  const lasting = shot.isDirected
+  const subject = new Set(isDirected(shot) ? inLesson(figures, shot, store) : inStory(figures, shot, store));
+  const lasting = isDirected(shot)
     ? []
     : withoutCopies(
         figures.filter(it => isLasting(it, ctx)),
@@ -27,18 +28,12 @@ export function relevantOf(figures, ctx, time, isChosen) {
       );
   const passes = (/** @type {T} */ {m, dead}) => time < restsAt && (dead || m.arrives <= restsAt);
   return figures.filter(
-    figure =>
-      subject.has(figure) || lasting.includes(figure) || isAwaited(figure, shot) || passes(figure) || isChosen(figure),
+    figure => subject.has(figure) || lasting.includes(figure) || passes(figure) || isChosen(figure),
   );
 }
 
 /** @param {Candidate} figure */
 const isRoutine = ({glyph}) => Boolean(glyph.small);
-
-/** An answer on its way to the slots. Without it, they would count fewer than the board shows, for no reason in sight.
- * @param {Candidate} figure @param {Shot} shot */
-const isAwaited = ({m, glyph, dead}, {slots}) =>
-  !dead && !glyph.small && slots?.label === `beat.slots.${glyph.fills}` && slots.node === m.dst;
 
 /** What a crashed server has sent stays in sight, and so does what is held. @param {Candidate} figure @param {Ctx} ctx */
 function isLasting(figure, {playhead}) {
@@ -61,9 +56,10 @@ function touchable(figures, ctx) {
 
 /** The wave of the worded message, and what waits at a paused node. A sentence that no story has written may be about
  * anything but routine. @param {Candidate[]} figures @param {Shot} shot @param {Ctx['store']} store */
-function inStory(figures, {message, isFreeText}, store) {
+function inStory(figures, {message, traffic}, store) {
   const sent = message ? store.event(message) : undefined;
-  if (sent?.kind !== 'send') return figures.filter(figure => !isRoutine(figure) && (isFreeText || figure.waiting));
+  if (sent?.kind !== 'send')
+    return figures.filter(figure => !isRoutine(figure) && (traffic === 'news' || figure.waiting));
   const {type, dst} = bodyOf.send(sent);
   const isSentAlong = (/** @type {Message} */ m) => m.type === type && m.src === sent.node && m.sent === sent.time;
   const joins = (/** @type {Candidate} */ {m, glyph}) => glyph.reply && m.type === type && m.dst === dst;
@@ -72,7 +68,7 @@ function inStory(figures, {message, isFreeText}, store) {
 
 /** The messages that a step names, else those of the nodes that it lights. Heartbeats count only if it names no others.
  * A question keeps all that its answer may depend on. @param {Candidate[]} figures @param {Shot} shot @param {Ctx['store']} store */
-function inLesson(figures, {focus, named, lit, isFreeText}, store) {
+function inLesson(figures, {focus, named, lit, traffic}, store) {
   const [types, links] = ['message', 'link'].map(kind => namesOf([...focus, ...named], kind));
   const isNamed = (/** @type {Candidate} */ {m}) =>
     types.includes(m.type) || links.some(link => `${ends(link)}` === `${m.src},${m.dst}`);
@@ -81,7 +77,7 @@ function inLesson(figures, {focus, named, lit, isFreeText}, store) {
   const isAlive = (/** @type {Candidate} */ {dead}) => !dead;
   const spoken = once.some(it => isNamed(it) && isAlive(it)) ? once.filter(isNamed) : figures.filter(isNamed);
   const isLit = (/** @type {Candidate} */ {m}) => !lit || lit.includes(m.src) || lit.includes(m.dst);
-  const others = isFreeText ? once : once.filter(it => isLit(it) && (it.dead || !spoken.some(isAlive)));
+  const others = traffic === 'question' ? once : once.filter(it => isLit(it) && (it.dead || !spoken.some(isAlive)));
   return [...spoken, ...others];
 }
 

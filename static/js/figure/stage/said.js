@@ -1,6 +1,7 @@
 /** Which messages of a wave have its words, and what each of them says. */
 
 import {withTransaction, withType} from './pills.js';
+import {isDirected} from './shot.js';
 import {along, lengthOf} from './tracks.js';
 
 /** @import {Figure} from './messages.js' */
@@ -36,13 +37,13 @@ export function saidBy({m, l, words, glyph: {reply, color}, at, stop, x, y, left
   const [isBeats, isArranging] = [m.id === shot?.message, shot?.isArranging];
   const own = withType(
     withTransaction(words || messages.wordsOf(m), m, messages.txn),
-    shot?.namesMessages ? m.type : '',
+    shot?.traffic === 'all' && messages.ctx.layers.hasSwitch ? m.type : '',
   );
   return {
     ...{m, l, reply, color, at, stop, dead, words: own},
     isMain: isBeats && !isArranging,
     pale: !words && !isBeats,
-    isOfWave: shot?.isQuiet && shot.since !== undefined,
+    isOfWave: isDirected(shot) && shot?.since !== undefined,
     isTouchable: isArranging || Boolean(shot?.lost),
     dot: m.held && at < stop ? along(l, stop) : {x, y},
     fades: left < (playing ? 0.6 : 0.3),

@@ -6,6 +6,7 @@ import {textsFor} from '../../lenses/shared/guarantees.js';
 import {areaOf, discsOf, distanceTo, LINE_EM, usualPart} from './labels.js';
 import {sidesOf, strengthOf} from '../board/headed.js';
 import {measures, timersKey} from './measures.js';
+import {isDirected} from './shot.js';
 import {wallsOf} from './wall.js';
 
 /** @typedef {import('./layout.js').Layout} Layout */
@@ -36,12 +37,11 @@ export class Sides {
     const strengths = sides.map(group => strengthOf(view, lens, group));
     const hasMiddle = !walls.length && !box.column && !box.row;
     const isAsked = measures(ctx, 'votes');
-    const isAtRest = ctx.shot?.isQuiet && !ctx.shot.isDirected && !ctx.shot.message;
+    const isAtRest = !isDirected(ctx.shot) && !ctx.shot?.message;
     const all =
       hasMiddle && !lens.hidesCounts && (isAsked || isAtRest) ? strengthOf(view, lens, Object.keys(box.nodes)) : null;
     const timers = hasMiddle ? timersKey(ctx, view) : [];
-    const whole = isAsked || !all?.isEnough ? all : null; // in the quiet view, a lost majority is drawn
-    const isHealed = hasMiddle && Boolean(ctx.shot?.causes?.healed);
+    const whole = isAsked || !all?.isEnough ? all : null; // a lost majority is drawn even if no step asks for it
     const key = JSON.stringify([
       box.w,
       box.h,
@@ -54,7 +54,6 @@ export class Sides {
       strengths,
       whole,
       timers,
-      isHealed,
       i18n.lang(),
     ]);
     const covers = (/** @type {Taken} */ one) => labels.some(other => meets(areaOf(one), areaOf(other)));
@@ -64,7 +63,6 @@ export class Sides {
     this.written = [];
     if (whole) this.writeVoters(box, whole, i18n);
     else if (timers.length) this.writeInMiddle(box, timers, 'key');
-    else if (isHealed) this.writeInMiddle(box, [i18n.t('stage.side.healed')], 'enough');
     strengths.forEach((side, i) => {
       if (!side) return;
       const more = side.isEnough ? '' : i18n.t('stage.side.few');
@@ -141,18 +139,17 @@ const meets = (a, b) => a.left <= b.right && a.right >= b.left && a.top <= b.bot
 
 /** Whether words are on the stage, and clear of nodes, clients and what their labels say or usually will.
  * @param {Layout} box @param {Taken[]} written @returns {(place: Place) => boolean} */
-function hasRoomIn({w, h, strip, cy, ring, r, clientR, nodes, clients, type}, written) {
+function hasRoomIn({w, h, cy, ring, r, clientR, nodes, clients, type}, written) {
   const discs = [
     ...Object.values(nodes).flatMap(place => discsOf(place, r)),
     ...Object.values(clients).map(place => ({...place, r: clientR})),
   ];
   const labels = [...Object.values(nodes), ...Object.values(clients)].flatMap(({label}) => label ?? []);
   const taken = [...labels.map(label => usualPart(label, type)), ...written.map(areaOf)];
-  const bottom = strip ? strip - type : h; // slots can come there at any beat
   return ({x, y, wide, high}) => {
     const area = {left: x - wide, right: x + wide, top: y - high, bottom: y + high};
     return (
-      Math.min(area.left, w - area.right, area.top - (cy - ring - r), bottom - area.bottom) > 0 &&
+      Math.min(area.left, w - area.right, area.top - (cy - ring - r), h - area.bottom) > 0 &&
       discs.every(disc => distanceTo(disc, area) > disc.r + 4) &&
       !taken.some(it => meets(it, area))
     );

@@ -7,9 +7,7 @@ import {serversOf} from '../../core/leaders.js';
 import {h, hide, icon, set, svg, text} from '../../core/dom.js';
 import {noteSpacing} from '../../core/widths.js';
 import {BoardFigure} from '../board/board.js';
-import {shownStanding} from '../board/headed.js';
 import {needsOf} from '../board/needs.js';
-import {drawShapes} from '../board/shapes.js';
 import {effects, Fading} from './effects.js';
 import {readFrame} from './frame.js';
 import {ringDashes} from './layout.js';
@@ -22,11 +20,9 @@ import {patienceOf, ringOf} from './facts.js';
 import {clientModel, nodeModel} from './model.js';
 import {ClientFigure, NodeFigure} from './nodes.js';
 import {Pointing} from './pointing.js';
-import {directedNode, quietClient, quietNode} from './quiet.js';
 import {readingOf} from './reading.js';
-import {shotOf} from './shot.js';
+import {isDirected, shotOf} from './shot.js';
 import {Sides} from './sides.js';
-import {slotShapes} from './slots.js';
 import {surfaceOf} from './surface.js';
 import {light} from './light.js';
 import {Tree} from './tree.js';
@@ -63,8 +59,6 @@ export class Stage {
     this.sides = new Sides(this.svg);
     this.waitsFor = new Waits(this.svg);
     this.figuresRoot = svg('g', {}, this.svg);
-    this.slots = svg('g', {class: 'slots', 'aria-hidden': 'true'}, this.svg);
-    /** @type {import('./tracks.js').Taken[]} */ this.slotsWritten = [];
     this.more = svg('text', {class: 'more-clients', role: 'img'}, this.svg);
     const canvas = document.createElement('canvas');
     canvas.className = 'stage-canvas';
@@ -82,7 +76,7 @@ export class Stage {
     root.append(this.swap);
     this.names = '';
     /** The nodes at whose empty labels the ring's line is closed. @type {string|null} */ this.unlabelled = null;
-    /** What a lesson's board shows, and so the ring. @type {import('../../types.js').Fields|undefined} */
+    /** Which transaction the board shows, and so the ring. @type {import('../../types.js').Fields|undefined} */
     this.about = undefined;
     /** Whose request a lesson's phases follow. */
     this.asker = '';
@@ -122,14 +116,11 @@ export class Stage {
     if (!shown.view || this.drawPicture(shown, changed) || this.staysAsItIs(shown, changed)) return;
     this.shown = shown;
     const {box, shot: before} = this;
-    this.shot = shotOf(this.ctx, shown, box ? before : undefined);
+    this.shot = shotOf(this.ctx, shown);
     const names = `${Object.keys(shown.view.nodes)} ${Boolean(this.ctx.lens.board)} ${serversOf(shown.view, this.ctx.lens)} ${this.readRow(shown.view)}`;
     const isNewView =
       (box?.column && this.whole.view?.network.groups.join('|') !== shown.view.network.groups.join('|')) ||
-      before.board !== this.shot.board ||
-      before.isQuiet !== this.shot.isQuiet ||
-      !before.partitions !== !this.shot.partitions ||
-      (!this.shot.isDirected && before.lit !== this.shot.lit && this.shot.lit?.some(id => box?.more?.ids.has(id)));
+      !before.partitions !== !this.shot.partitions;
     if (changed.all || changed.size || changed.theme || isNewView || names !== this.names)
       this.arrange(shown.view, names);
     if (!this.box || names !== this.names) return; // others have come while the stage had no room
@@ -148,7 +139,7 @@ export class Stage {
     }
     if (this.whole.at === now || this.turned === now) {
       this.board.draw(shown, this.parts, this.box.type, !changed.all && !changed.size && !changed.scrubbed);
-      light(this.svg, this.box?.own?.withServersLit(this.shot) ?? this.shot);
+      light(this.svg, this.shot);
     }
     this.messages.hovered = this.pointing.hovered.message;
     this.messages.draw(shown, this.recent, () => this.written());
@@ -199,15 +190,15 @@ export class Stage {
 
   /** Whether a crash jolts and a crown lands. */
   get isLively() {
-    return this.shot.isQuiet && !this.ctx.playhead.reduced();
+    return !this.ctx.playhead.reduced();
   }
 
   /** A gutter's client stands beside the title of the phases, so it is taken for the one who has asked.
    * A client that the sentence is about gets a seat in any layout. */
   seatAsker() {
-    const isPrepared = this.shot.isDirected || this.ctx.store.isRecording;
+    const isPrepared = isDirected(this.shot) || this.ctx.store.isRecording;
     const followed = this.box.column && isPrepared ? this.board.last?.found?.operation?.client : '';
-    const asker = this.shot.subject?.find(id => this.shown?.view?.nodes[id]?.client) ?? followed;
+    const asker = (isDirected(this.shot) ? '' : this.shot.seated[0]) || followed;
     if (!asker || asker === this.asker) return;
     this.asker = asker;
     if (!(asker in this.box.clients)) this.ctx.playhead.changed({size: true});
@@ -221,13 +212,12 @@ export class Stage {
       figure => !absent.includes(figure.id) && !(hidesRoles && figure instanceof NodeFigure),
     );
     const parts = [this.sides, ...(this.parts.ring ? [this.waitsFor, this.tree] : []), ...labelled];
-    return [...parts, this.links].flatMap(part => part.written).concat(this.slotsWritten, this.box.own?.written ?? []);
+    return [...parts, this.links].flatMap(part => part.written).concat(this.box.own?.written ?? []);
   }
 
   /** While nothing happens, only timers run. @param {Shown} shown */
   turnRings({view, time}) {
     const {lens} = this.ctx;
-    if (this.shot.timers === 'none') return;
     for (const [id, figure] of this.figures) {
       const node = /** @type {import('../../types.js').View} */ (view).nodes[id];
       figure.drawTimer(figure instanceof NodeFigure ? ringOf(lens, node, time) : patienceOf(lens, node, time));
@@ -240,49 +230,30 @@ export class Stage {
     if (!shown.view) return;
     const recent = (this.recent = effects(shown, ctx.store, ctx.lens, this.fading));
     this.fadeOn(shown);
-    const found = this.readBoard(shown);
     const {shot} = this;
-    const board = found?.board;
-    const hasBoard = Boolean(this.parts.board) && !shot.hidden.includes('board');
-    const inSight = hasBoard ? board : undefined;
+    this.about = ctx.lens.stateAbout && this.board.read(shown)?.board.about;
     this.messages.txn = this.about?.txn ?? '';
-    const slots = slotShapes(this.row ? null : shot.slots, box, ctx.i18n);
-    const quietened = shot.isDirected ? directedNode : quietNode;
     /** @type {[string, string][]} */ const waiting = [];
     for (const [id, figure] of this.figures) {
       if (figure instanceof NodeFigure) {
-        const model = nodeModel(ctx, shown.view, id, shown.time, box, recent, this.about);
+        const model = {...nodeModel(ctx, shown.view, id, shown.time, box, recent, this.about), isLively};
         if (model.waitsFor) waiting.push([id, model.waitsFor]);
-        const standing = shownStanding(model.standing, shot);
-        const drawn = shot.isQuiet ? {...quietened(model, id, shot, inSight), standing, isLively} : model;
-        figure.draw(this.row?.nodeModel(drawn, id) ?? drawn, turns);
+        figure.draw(this.row?.nodeModel(model, id) ?? model, turns);
       } else {
-        const model = quietClient(clientModel(ctx, shown.view, id, shown.time), id, shot);
+        const model = clientModel(ctx, shown.view, id, shown.time);
         figure.draw(box.own?.clientModel(model) ?? model);
       }
     }
     this.row?.draw();
-    drawShapes(this.slots, slots.shapes, isLively);
-    this.slotsWritten = slots.written;
-    set(this.svg, {'data-timers': shot.timers});
-    this.svg.toggleAttribute('data-directed', shot.isDirected);
+    set(this.svg, {'data-timers': shot.stressesTimers ? 'bold' : 'thin'});
     this.drawRing();
     this.waitsFor.draw(box, waiting);
     this.tree.draw(box, ctx.lens.tree?.(shown.view) ?? null);
     const network = pendingNetwork(ctx, shown.view.network);
-    const isTimed = !(shot.isDirected || shot.labelled) || measures(ctx, 'delays');
-    const healed = shot.causes?.healed;
-    this.links.draw(box, network, this.pointing.hovered.link, {i18n: ctx.i18n, isTimed, absent: this.absent(), healed});
+    const isTimed = !isDirected(shot) || measures(ctx, 'delays');
+    this.links.draw(box, network, this.pointing.hovered.link, {i18n: ctx.i18n, isTimed, absent: this.absent()});
     const labels = [...this.figures.values()].flatMap(({written}) => written);
-    this.sides.draw(box, withPendingCrashes(ctx, shown.view), network.groups, ctx, [...labels, ...this.slotsWritten]);
-  }
-
-  /** The board, where the ring depends on it: labels leave out what it says, and follow its transaction. @param {Shown} shown */
-  readBoard(shown) {
-    const {ctx, shot} = this;
-    const found = shot.repeated || ctx.lens.stateAbout ? this.board.read(shown) : null;
-    this.about = ctx.lens.stateAbout ? found?.board.about : undefined;
-    return found;
+    this.sides.draw(box, withPendingCrashes(ctx, shown.view), network.groups, ctx, labels);
   }
 
   drawRing() {
@@ -323,7 +294,6 @@ export class Stage {
     const other = this.ctx.i18n.t(`stage.board.show.${this.parts.ring ? 'board' : 'ring'}`);
     set(this.swap, {'aria-label': other, title: other});
     this.svg.classList.toggle('board-alone', !this.parts.ring);
-    this.svg.toggleAttribute('data-quiet', this.shot.isQuiet);
     const cast = [...Object.keys(this.box.nodes), ...Object.keys(this.box.row ? {} : this.box.clients)];
     this.names = names;
     if (cast.join() !== [...this.figures.keys()].join()) this.cast(view, cast);
@@ -360,16 +330,15 @@ export class Stage {
       this.parts = {ring: {w, h: height}, board: null, canSwap: false};
       return this.row.layOut({left: 0, top, w, h: height - top}, type);
     }
-    const {name, parts, box} = layOutStage({
+    const {parts, box} = layOutStage({
       frame,
       shot,
       cast: {nodes, clients, asker: this.asker, groups: shown?.view?.network.groups ?? []},
       board: ctx.lens.board ? needsOf(shown && this.board.read(shown)?.board) : null,
-      isValuesOnly: Boolean(ctx.lens.isValuesOnly),
       chosen: this.part,
     });
     this.parts = parts;
-    return shot.partitions && parts.ring && name !== 'quiet' ? seatClients(box, ctx.store, shot.partitions) : box;
+    return shot.partitions && parts.ring ? seatClients(box, ctx.store, shot.partitions) : box;
   }
 
   /** While a lesson hides the board, the ring keeps its size and stands in the middle. So do the few who are left of it.

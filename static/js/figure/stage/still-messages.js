@@ -12,8 +12,8 @@ export function drawMessages({figures, gone}, root) {
   for (const {l, glyph, pill, dead, left, ...figure} of all) {
     const {x, y} = pill ? (pill.tie ?? (l.rims ? {x: l.x1, y: l.y1} : pill.a)) : figure; // the smallest stills show no routes
     const faint = {stroke: lineColour(glyph), 'stroke-opacity': glyph.small ? 0.14 : 0.35, 'stroke-width': 1.4};
-    if (!dead && !l.via && !figure.isOrphan) svg('line', {x1: l.x1, y1: l.y1, x2: x, y2: y, ...faint}, root);
-    if (pill) drawShapes(route(glyph, pill, figure.isOrphan), layer({left}));
+    if (!dead && !l.via) svg('line', {x1: l.x1, y1: l.y1, x2: x, y2: y, ...faint}, root);
+    if (pill) drawShapes(route(glyph, pill), layer({left}));
   }
   for (const figure of all) {
     const {m, glyph, r, pill, dead, doomed, waiting} = figure;

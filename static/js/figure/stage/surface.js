@@ -14,10 +14,9 @@ export function surfaceOf(stage) {
     servers: discs(box.nodes, box.r),
     clients: discs(box.clients, box.clientR),
     middle: {x: box.cx, y: box.cy},
-    isQuiet: stage.shot.isQuiet,
     hasMenuButton: !box.column,
     crownAt(x, y) {
-      const under = box.isQuiet ? stage.pointing.discAt(x, y + box.r, 0) : undefined;
+      const under = stage.pointing.discAt(x, y + box.r, 0);
       return leaders(stage.shown?.view, ctx.lens).find(id => id === under);
     },
     rowAt(x, y) {

@@ -1,7 +1,6 @@
 /** Where the targets stand that fire a ring's timers. */
 
 import {discsOf, distanceTo} from './labels.js';
-import {SLOT_ROWS_EM} from './slots.js';
 
 /** @import {Ctx} from '../../types.js' */
 /** @import {Layout} from './layout.js' */
@@ -14,13 +13,8 @@ const TURNS = [0, 1, -1, 2, -2, 3, -3, 4, -4, 5, -5, 6, -6, 7, -7, 8];
 /** Where no direction is free, they are tried again this much further out. */
 const FURTHER_PX = [0, 14];
 
-/** Where words and slots may stand. @param {Layout} box @returns {import('./labels.js').Area[]} */
-function wordAreas({nodes, clients, type, strip, w, h}) {
-  const slots = (SLOT_ROWS_EM[1].middle + SLOT_ROWS_EM[1].high / 2) * type;
-  const labels = Object.values({...nodes, ...clients}).flatMap(({label}) => label ?? []);
-  const areas = labels.map(label => ({...label, bottom: label.bottom + (label.hasSlots ? slots : 0)}));
-  return strip ? [...areas, {left: 0, right: w, top: strip - type, bottom: h}] : areas;
-}
+/** Where words may stand. @param {Layout} box @returns {import('./labels.js').Area[]} */
+const wordAreas = ({nodes, clients}) => Object.values({...nodes, ...clients}).flatMap(({label}) => label ?? []);
 
 /** Discs, crowns and the signs on their rims. @param {Layout} box */
 const discsIn = ({nodes, clients, r, clientR}) => [

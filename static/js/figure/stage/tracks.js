@@ -79,13 +79,13 @@ export function awayFrom(a, b, point) {
   return distance(point, mix(a, b, Math.max(0, Math.min(1, part))));
 }
 
-/** An arrow runs through its pill. In the quiet view, that must not lead it through a node.
+/** An arrow runs through its pill, and that must not lead it through a node.
  * @param {Room} room @param {Said} one @param {Point} centre @param {Size} size */
 function hasRoomOnWay(room, one, centre, size) {
   const {l, m} = one;
   if (!hasRoom(room, one, centre, size)) return false;
   const [from, to] = [along(l, 0), along(l, 1)];
-  if (!room.box.isQuiet || room.box.column || l.via) return true;
+  if (room.box.column || l.via) return true;
   return isClearWay(room.box, m, [from, centre, to]) || !isClearWay(room.box, m, [from, to]);
 }
 

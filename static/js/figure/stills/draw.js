@@ -46,7 +46,6 @@ function direct(ctx, {run, service, plain, quiet, scenario, hide, asks, lanes}) 
   } else
     Object.assign(ctx, {
       direction: {focus: [], hide, asks, isAsked: asks, lanes},
-      isQuiet: !Number(sizes['--stage-bare']),
     });
   ctx.lens = plain ? valuesOnly(lens) : lens;
   if (asks) ctx.lens = unconcluded(ctx.lens);

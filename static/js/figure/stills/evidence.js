@@ -40,7 +40,7 @@ const momentsOf = ({seq, time, rest = {seq, time}, step}) => (step ? [rest] : [{
 /** Yields a page's context for each moment at which a sentence is read, and for each of its services that has the ring or the rows.
  * @param {Told} told @param {Makers} makers @returns {Generator<{ctx: Ctx, line: Line}>} */
 export function* restsOf(told, makers) {
-  const ctx = Object.assign(recordedContext(told, makers), {isQuiet: true});
+  const ctx = recordedContext(told, makers);
   const {store, lenses, playhead} = ctx;
   const moments = linesOf(told).flatMap(line => momentsOf(line).map(at => ({line, ...at})));
   for (const {line, seq, time} of moments) {

@@ -28,7 +28,7 @@ export async function fetchWorld(name, i18n, lenses, page) {
   const run = await fetchJson(`${addressOf(name)}/recording`);
   const ctx = /** @type {import('../../types.js').LessonCtx} */ (makeContext(i18n, lenses));
   const {store} = ctx;
-  Object.assign(ctx, {page, isQuiet: true});
+  ctx.page = page;
   const refuse = () => Promise.reject(new Refused({code: 'lesson', message: i18n.t('lesson.watching')}));
   /** @type {Partial<typeof ctx.connection>} */
   const closed = {state: 'open', error: null, send: refuse, command: refuse};

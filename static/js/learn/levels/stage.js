@@ -20,7 +20,6 @@ export class LevelStage extends Stage {
     const trace = {events: /** @type {TraceEvent[]} */ ([])};
     const parts = {
       dialogs,
-      isQuiet: true,
       direction: {focus: [], asks: true}, // a move is chosen by what the figure says
       i18n: withoutGuarantees(ctx.i18n),
       selection: {get: () => ({node: chosen()}), set() {}},

@@ -24,7 +24,6 @@ export class ExcerptPlayer extends Player {
   /** @param {import('../../core/wire.js').Recording} run @param {import('../../types.js').Ctx} ctx */
   open(run, ctx) {
     teachWords(ctx);
-    ctx.isQuiet = Boolean(this.victim);
     this.figure.classList.toggle('on-board', holdsAnything(ctx, ctx.store.head)); // if only one part fits
     super.open(run, ctx);
     this.root.removeAttribute('aria-busy');

@@ -47,15 +47,6 @@ const unpaidTo = (payee, payer) =>
     )
     .reduce((sum, {before, after}) => sum + before - after, 0);
 
-/** What a disc says of its accounts where there is no board: “A 4000”, or '' for a node without one.
- * @param {import('../../types.js').Lens} lens @param {Fields} state @param {import('../../types.js').Here} here */
-export function balanceWords({described: {options}}, state, {view, id}) {
-  const members = Object.keys(view.nodes).filter(name => !view.nodes[name].client);
-  const participants = members.filter(name => name !== (options?.coordinator || members[0]));
-  const names = ['A', 'B'].filter((_, i) => id === (participants[i] ?? participants[0]));
-  return names.map(name => `${name} ${ledgerOf(state, name, options?.balance).balance}`).join(' · ');
-}
-
 /** A participant changes its account at the yes vote, but money moves only with the commit.
  * @param {{log?: Fields[], checkpoint?: Fields}} state @param {string} name @param {number} opening */
 function ledgerOf({log = [], checkpoint}, name, opening) {

@@ -1,7 +1,6 @@
 /** How atomic commitment is drawn, 2PC and 3PC alike. Their board and phases are in atomic-commit/board.js. */
 
 import {roleWord} from '../../core/words.js';
-import {balanceWords} from './accounts.js';
 import {board, operations} from './board.js';
 import {crashLeader, cut, duringFaults, faultDuring, invitation, invitations} from '../invitations.js';
 import {isReady, refusal, refusalLook, sayAccount, transferPill, transferring} from '../shared/transactions/money.js';
@@ -45,7 +44,6 @@ export function commitLens(base, tags, asks) {
     story: (run, shipped) => shipped.commit(run),
     conclusions: shipped => shipped.commit,
     prediction: (experiment, shipped) => shipped.commit(experiment),
-    compactBoard: 'sparing',
     situation,
     limits,
     board,
@@ -107,7 +105,6 @@ export function commitLens(base, tags, asks) {
             : `${label} ${value} ${becomes}`.trim(),
       };
     },
-    balance: (s, here) => balanceWords(base, s, here),
     waitsFor: (s, here) => silentCoordinator(base, s, here),
     signs(s, {i18n}) {
       /** @type {import('../../types.js').NodeSign[]} */

@@ -110,7 +110,6 @@ export function board(moment, followed) {
   const recovering = states.find(s => s.call === 'AcceptRecovery');
   return {
     ...logs,
-    keepsRoles: true,
     hasGap: last !== logs.columns.at(-1) && moment.hasMissed('durable'),
     notes: states.some(s => fenceOf(moment, s)) ? t('board.hdfs.notes') : '',
     line: last && {after: last.key, text: t('board.hdfs.line')},
@@ -156,7 +155,7 @@ function inMemory({synced, segment, role, epoch}, txid) {
 function rowOf(moment, id, s) {
   const {t} = moment.i18n;
   if (machinesOf(moment).journals.includes(id)) {
-    return s.lastPromisedEpoch > 1 ? {note: {text: '', sub: t('board.hdfs.refuses'), subTopic: 'epoch'}} : {};
+    return s.lastPromisedEpoch > 1 ? {note: {text: '', sub: t('board.hdfs.refuses')}} : {};
   }
   const title = t(`board.hdfs.role.${s.role || 'stopped'}`);
   const epoch = fenceOf(moment, s);
@@ -164,7 +163,7 @@ function rowOf(moment, id, s) {
   /** @type {Note|undefined} */
   const note = epoch
     ? {text: t('board.hdfs.fenced'), sub: t('board.hdfs.fenced.why', {epoch}), tone: 'bad'}
-    : lock && {text: '', sub: lock.title, subTopic: 'lock'};
+    : lock && {text: '', sub: lock.title};
   const sub = s.epoch ? undefined : 'NameNode';
   return {
     title,

@@ -37,9 +37,7 @@ export function board(moment, followed) {
   const after = offsets.findLast(offset => offset < p.s.highWatermark);
   return {
     kind: 'logs',
-    keepsRoles: true,
     hasSideNotes: true,
-    eraTopic: 'epoch',
     hasGap: hasGap(moment),
     notes: replicas.some(({note}) => note?.tone === 'bad') ? t('board.kafka.notes') : '',
     columns: offsets.map(n => ({key: String(n), title: t('board.kafka.column', {n}), lit: n === lit})),
@@ -103,13 +101,13 @@ function noteOf(moment, p, id) {
   const ends = t(status === 'crashed' ? 'board.kafka.end' : 'board.kafka.ends', params);
   const cut = recentCut(moment, id);
   /** @param {string} text @returns {Note} */
-  const wrong = text => ({text, sub: ends, tone: 'bad', subTopic: 'watermark'});
+  const wrong = text => ({text, sub: ends, tone: 'bad'});
   if (how || (s.role === 'starting' && lastCrash(moment, id)?.body[0])) return wrong(t('board.kafka.power'));
   if (p.stalling.includes(id)) return wrong(t('board.kafka.awaited'));
   if (cut) return wrong(t('board.kafka.cut', cut));
   const sub = t(`board.kafka.${params.count ? 'unflushed' : params.end ? 'flushed' : 'end'}`, params);
   const text = status === 'crashed' ? '' : t('board.kafka.watermark', params);
-  return {text, sub, tone: 'muted', topic: 'watermark', subTopic: 'flush'};
+  return {text, sub, tone: 'muted'};
 }
 
 /** @param {Moment} moment @param {string} id */
@@ -139,7 +137,6 @@ function zookeeperRow({i18n: {t}, up}, {decided, controller}, id, isFirst) {
   return {
     ...row,
     isApart: true,
-    topic: 'isr',
     earlier: t(decided.leader ? 'board.kafka.stored' : 'board.kafka.stored.none', {
       ...decided,
       isr: decided.isr.join(' ') || '–',
@@ -147,7 +144,6 @@ function zookeeperRow({i18n: {t}, up}, {decided, controller}, id, isFirst) {
     note: {
       text: '',
       sub: controller ? t('board.kafka.controller', {controller}) : t('board.kafka.no-controller'),
-      subTopic: 'controller',
     },
   };
 }

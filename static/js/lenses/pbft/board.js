@@ -111,7 +111,6 @@ export function board(moment, followed) {
     moment.events.some(({kind, node}) => kind === 'byzantine' && node === id);
   return {
     ...logs,
-    keepsCells: true,
     hasGap: logs.rows.some(row => !honest.includes(row) && moment.missing > 0 && !isSeenToTurn(row.id)),
     notes: honest.length < logs.rows.length ? t('board.pbft.notes') : '',
     line: last && {after: last.key, text: t('stage.board.committed')},

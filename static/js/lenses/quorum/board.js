@@ -1,6 +1,5 @@
 /** The quorum store's board: what each replica has of one key, and who took part in its last write and read. */
 
-import {isClaim} from '../../core/claims.js';
 import {bodyOf} from '../../core/events.js';
 import {isPreparation, versionNumber} from './policies.js';
 import {clientsOf, optionsOf, requestsOf, shownKey} from './requests.js';
@@ -91,8 +90,7 @@ export function board(moment, followed) {
   const used = usedLevels(moment, {w: write?.level, r: read?.level}, {w, r});
   const remark = (missed || lit ? said : undefined) ?? warning ?? said;
   let hasGap = false;
-  /** @type {Board} */
-  const whole = {
+  return {
     kind: 'replicas',
     about: {key},
     columns: [
@@ -121,28 +119,6 @@ export function board(moment, followed) {
     hasGap,
     remark: !used ? remark : remark ? {...remark, sub: used} : {text: used, tone: 'muted'},
   };
-  if (all.some(one => !one.outcome)) return used ? {...whole, advice: {text: used}} : whole;
-  const next = moment.trace && isClaim(moment.trace) ? undefined : stepToStaleRead(moment, whole, levels); // it has its own aim
-  const found = read?.level === levels.r ? (said?.sub ?? (missed ? '' : said?.text)) : '';
-  const advice = found ? {text: used || found, control: missed ? undefined : next?.control} : next;
-  return {...whole, advice: advice ?? (used ? {text: used} : undefined)};
-}
-
-/** What to press next for a stale read: R = 1, a W that leaves out a replica, a slow replica, and a read there.
- * @param {Moment} moment @param {Board} board @param {{w: number, r: number}} levels @returns {Board['advice']} */
-function stepToStaleRead(moment, {columns: [, ofW, ofR], rows}, {w, r}) {
-  const replicas = rows.filter(({controls}) => controls?.w && controls.r?.move);
-  const old = replicas.find(({cells}) => cells.holds.apples?.join() === 'stale');
-  const step = (/** @type {string} */ key, /** @type {Control|undefined} */ control) =>
-    control && {text: say(moment, `next.${key}`, {node: old?.id}), control: control.name};
-  if (replicas.length < 2) return undefined;
-  const isWhole = moment.up.length === moment.members.length && !moment.cut.size;
-  if (r > 1) return isWhole ? step('r', ofR.controls?.[0]) : undefined; // a fault has its own story
-  if (old) return step('read', old.controls?.r);
-  if (w >= replicas.length) return step('w', ofW.controls?.[0]);
-  return replicas.some(({id}) => isSlow(moment.view, id))
-    ? {text: say(moment, 'next.write')}
-    : step('slow', replicas.at(-1)?.controls?.w);
 }
 
 /** The value with which a replica has answered a read, or null if the page has missed that.

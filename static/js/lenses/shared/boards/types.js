@@ -6,10 +6,9 @@
 /** How words are printed: as good news, as bad news, or in grey. @typedef {'good'|'bad'|'muted'} Tone */
 
 /** One or two short lines; `ink` is a colour for the first. A remark that `isKey` only explains a look, so the table omits it.
- * A lesson prints a line with a `topic` or `subTopic` only in a step that speaks of that: see figure/beats.js.
  * One that `isTally` counts votes or promises that are still coming in, and one that `isOfNode` stands in a lesson whenever its node is named.
  * A remark is `short` where it shares its line.
- * @typedef {{text: string, sub?: string, tone?: Tone, ink?: string, isKey?: boolean, topic?: string, subTopic?: string,
+ * @typedef {{text: string, sub?: string, tone?: Tone, ink?: string, isKey?: boolean,
  *   isTally?: boolean, isOfNode?: boolean, short?: string}} Note */
 
 /**
@@ -66,7 +65,6 @@
  * @property {string} [earlier] said in place of cells where all of them lie before the columns shown
  * @property {string} [earlierShort] what is left of `earlier` where that does not fit
  * @property {boolean} [isApart] it has no part in the columns, so `earlier` stands on a panel that covers them
- * @property {string} [topic] without which a lesson leaves `earlier` out, unless it names the node
  * @property {Note} [note] at the end of the row
  * @property {number} [timer] a bar at the end of the row, filled from 0 to 1
  * @property {Record<string, Control>} [controls] on a board of replicas: by the key of their column
@@ -79,22 +77,17 @@
  * @property {Column[]} columns oldest first; the oldest are folded where space is short
  * @property {Row[]} rows one for each machine, in the order of the ring
  * @property {string} [notes] the title over the rows' notes. With it, even an empty one, room is kept for them
- * @property {boolean} [hasSideNotes] in a lesson, its columns matter more than notes of which the step does not speak
- * @property {boolean} [areNotesNamed] set by the figure in a lesson: whether the step speaks of the notes
+ * @property {boolean} [hasSideNotes] in a lesson, its columns matter more than notes that the sentence does not name
+ * @property {boolean} [areNotesNamed] set by the figure in a lesson: whether the sentence names a note
  * @property {number} [notesEm] their width, in place of the usual one
  * @property {boolean} [isSqueezed] its columns share the room equally, and get narrow before any gives way
  * @property {number} [leastEm] how narrow they get, in place of the usual width
  * @property {{after: string, text: string, state?: string}} [line] drawn behind the column with this key: what is committed
  *   `state` is what a node knows of a solid cell, if `text` says more than that
- * @property {boolean} [isSparing] see sparing.js: equal titles of neighbouring columns are printed once
- * @property {boolean} [isBrief] of replicas (brief.js) or of a close-up: heads are only discs, and equal titles of neighbouring columns are printed once
- * @property {boolean} [keepsRoles] its followers' roles say more than that they follow, so a lesson prints them all
- * @property {boolean} [keepsCells] each cell says how far its own node has come, so a lesson prints them all
- * @property {string} [eraTopic] without which a lesson prints no era in heads and cells, as long as they agree
+ * @property {boolean} [isBrief] of a close-up: heads are only discs, and equal titles of neighbouring columns are printed once
  * @property {Note} [remark] under the rows
  * @property {{title: string, sources: string[], cells: Record<string, BoardCell>}} [digest] what a question depends on, by
  *   row. It gets a column when one of the columns that it comes from is folded
- * @property {{text: string, short?: string, tone?: Tone, control?: string}} [advice] a brief board's remark, and the name of the control to press next
  * @property {string[]} [summary] the board in a few sentences, in place of those that are made from its cells
  * @property {Record<string, any>} [about] which of several operations it shows
  * @property {boolean} [hasGap] it needs earlier events than the moment has. The figure marks that, and fetches them

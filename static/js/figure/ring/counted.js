@@ -2,7 +2,7 @@
 
 /** @import {Ctx, View} from '../../types.js' */
 /** @import {Band, Narration} from '../story/types.js' */
-/** @import {Shot} from './shot.js' */
+/** A count's slots, with those who have answered by now. @typedef {{label: string, node: string, need: number, names: string[]}} Filled */
 
 /** The slots that count towards a decision. Others show who is left. */
 const DECIDING = /\.(votes|promises|acceptances|copies|synced|yes)$/;
@@ -19,7 +19,7 @@ function holders(ids, leader, client, {nodes}, lens) {
 }
 
 /** A narration's slots, with those who have answered by now.
- * @param {Narration} narration @param {View|null|undefined} view @param {number} time @param {Ctx['lens']} lens @returns {Shot['slots']} */
+ * @param {Narration} narration @param {View|null|undefined} view @param {number} time @param {Ctx['lens']} lens @returns {Filled|null} */
 export function filledSlots({slots, client}, view, time, lens) {
   if (!slots) return null;
   const answered = slots.names.flatMap(([name, at]) => (at <= time ? [name] : []));
@@ -27,7 +27,7 @@ export function filledSlots({slots, client}, view, time, lens) {
   return {...slots, names: isOfCopies ? holders(answered, slots.node, client, view, lens) : answered};
 }
 
-/** @param {Shot['slots']|undefined} slots @returns {Band|null} */
+/** @param {Filled|null} slots @returns {Band|null} */
 export function bandOf(slots) {
   const isDecided = slots && DECIDING.test(slots.label) && slots.need > 1 && slots.names.length >= slots.need;
   return isDecided ? {label: slots.label, node: slots.node, members: slots.names} : null;

@@ -1,11 +1,8 @@
-/** What a client has asked and what it was told, in the quiet view. An answer stays until the next action. */
+/** What a client has asked and what it was told. An answer stays until the next action. */
 
 import {bodyOf} from '../../core/events.js';
 
 /** @import {Ctx, Event, View} from '../../types.js' */
-
-/** The sign on the client's rim. @type {Record<string, string>} */
-const SIGNS = {waiting: 'blocked', confirmed: 'done', refused: 'undone', unknown: 'unknown'};
 
 /** @type {WeakMap<View, {action?: Event, events: Event[]}>} */
 const known = new WeakMap();
@@ -39,7 +36,7 @@ export function viewAfterAction(store, view) {
 }
 
 /** @param {Ctx} ctx @param {View} view @param {string} id a client
- * @returns {(import('../../lenses/shared/asked.js').Asked & {sign: string})|null} */
+ * @returns {import('../../lenses/shared/asked.js').Asked|null} */
 export function askedBy({lens, store, i18n}, view, id) {
   if (view.nodes[id].status === 'crashed') return null;
   const {action, events} = sinceLastAction(store, view);
@@ -47,6 +44,5 @@ export function askedBy({lens, store, i18n}, view, id) {
   if (action && !viewsAt.has(action)) viewsAt.set(action, store.viewAt(action.seq));
   const rules = events.flatMap(({node, service, why}) => (node === id && service === lens.client ? why : []));
   const sent = events.flatMap(e => (e.node === id && e.kind === 'send' ? bodyOf.send(e).fields : []));
-  const asked = lens.asked(stateIn(view), {rules, sent, before: stateIn(action && viewsAt.get(action))}, i18n);
-  return asked && {...asked, sign: SIGNS[asked.outcome]};
+  return lens.asked(stateIn(view), {rules, sent, before: stateIn(action && viewsAt.get(action))}, i18n);
 }
