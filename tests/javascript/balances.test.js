@@ -37,14 +37,6 @@ test('after it, the balance is the new one', () => {
   assert.deepEqual(diskOf(node({log: [yes, {kind: 'commit', txn: 't1'}], forced: 2})), ['4000', 'committed']);
 });
 
-test('a disc without a board has the same balance, and the coordinator and a ledger have none', () => {
-  const view = {nodes: {n1: {}, n2: {}, n3: {}, n4: {}, c1: {client: true}}};
-  const said = (id, log = []) => lens.balance({log}, {view, id});
-  const paid = [yes, {kind: 'commit', txn: 't1'}];
-  assert.deepEqual([said('n2', [yes]), said('n2', paid), said('n3')], ['A 5000', 'A 4000', 'B 5000']);
-  assert.deepEqual([said('n1'), said('n4')], ['', '']);
-});
-
 test('an abort that is not forced is not on the disk', () => {
   assert.deepEqual(diskOf(node({log: [yes, {kind: 'abort', txn: 't1'}], forced: 1})), ['5000 → 4000?', 'not updated']);
 });

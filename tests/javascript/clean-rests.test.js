@@ -4,33 +4,27 @@ import {piece} from '../judge/page.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {textWidth} from '../../static/js/core/widths.js';
-import {divideQuiet} from '../../static/js/figure/board/parts.js';
 import {wayBetween} from '../../static/js/figure/stage/detours.js';
 import {route} from '../../static/js/figure/stage/glyphs.js';
 import {layout, line, spot} from '../../static/js/figure/stage/layout.js';
 import {Words} from '../../static/js/figure/stage/notes.js';
 import {planPills} from '../../static/js/figure/stage/pills.js';
-import {quietLayout} from '../../static/js/figure/stage/quiet.js';
 import {relevantOf} from '../../static/js/figure/stage/relevant.js';
 import {shotOf} from '../../static/js/figure/stage/shot.js';
-import {slotShapes} from '../../static/js/figure/stage/slots.js';
 import {along} from '../../static/js/figure/stage/tracks.js';
 import {wallAt, wallsOf} from '../../static/js/figure/stage/wall.js';
 import {unconcluded, uncounted} from '../../static/js/figure/unconcluded.js';
 
 const ids = (letter, count) => Array.from({length: count}, (_, i) => `${letter}${i + 1}`);
-const room = stage => (nodes, clients) =>
-  quietLayout(divideQuiet(stage, nodes.length, '').ring, nodes, clients, stage.top, stage.type);
-const lesson = (w, h, type, alone) => (nodes, clients) =>
-  layout(w, h, nodes, clients, {top: 8, type, alone, isQuiet: true});
+const ring = (w, h, type, alone) => (nodes, clients) =>
+  layout(w, h, nodes, clients, {top: 8, type, alone, isCastFixed: true});
 const FRAMES = {
-  'a room': room({w: 1366, h: 500, top: 34, type: 19}),
-  'a room beside a panel': room({w: 930, h: 500, top: 34, type: 19}),
-  'a room on a phone': room({w: 390, h: 570, top: 34, type: 14}),
-  'a lesson': lesson(574, 450, 16, false),
-  'a lesson without a board': lesson(1366, 450, 16, true),
-  'a lesson on a phone': lesson(390, 260, 13, false),
-  'a wall': lesson(806, 800, 27, false),
+  'a room': ring(574, 500, 17, false),
+  'a room beside a panel': ring(390, 500, 17, false),
+  'a lesson': ring(574, 450, 16, false),
+  'a lesson without a board': ring(1366, 450, 16, true),
+  'a lesson on a phone': ring(390, 260, 13, false),
+  'a wall': ring(806, 800, 27, false),
 };
 const RINGS = Object.entries(FRAMES).flatMap(([name, place]) =>
   [3, 4, 5, 7].flatMap(nodes =>
@@ -67,16 +61,6 @@ test('with one client every node has room for its role', () => {
     for (const {label} of Object.values(box.nodes)) assert.ok(label.right - label.left > 4.5 * box.type, where);
 });
 
-test('slots beside a node, and their caption, are nearest to that node', () => {
-  const i18n = {t: () => 'confirmed copies'};
-  const beside = RINGS.filter(({box}) => box.strip === 0);
-  assert.ok(beside.length >= 6);
-  for (const {where, box} of beside)
-    for (const node of Object.keys(box.nodes).filter(id => where.endsWith('1') || box.nodes[id].label?.hasSlots))
-      for (const part of slotShapes({label: '', node, need: 4, names: []}, box, i18n).written)
-        assert.equal(nearestTo([part], box), node, where);
-});
-
 /** A message with words that stands at a share of its way. */
 function said(box, src, dst, id, at, more = {}) {
   const l = wayBetween(box, src, dst);
@@ -110,7 +94,7 @@ test('no arrow runs through a node', () => {
 });
 
 test('a way is bent only where a node stands in it, and a wall stops a message on its curve', () => {
-  const box = FRAMES['a room'](ids('n', 5), ['c1']);
+  const box = FRAMES['a lesson without a board'](ids('n', 5), ['c1']);
   assert.deepEqual(wayBetween(box, 'c1', 'n1'), line(box, 'c1', 'n1'));
   const l = wayBetween(box, 'c1', 'n3');
   const groups = [
@@ -161,8 +145,7 @@ const store = {
 function shownAt(time, {beat, direction, view, air = AIR, isOver = false}) {
   const playhead = {directed: isOver ? null : {}, player: {beat: {start: 0, segments: [[REST_US, 1]]}}};
   const ctx = {
-    lens: {compactBoard: 'sparing', isStore: true},
-    isQuiet: true,
+    lens: {},
     narrator: {narrationOf: () => beat},
     playhead,
     store,
@@ -201,7 +184,7 @@ test('a lesson rests on what it names or lights, and on heartbeats only if it na
 test('messages in flight stay from the fault to the reason of its prediction', () => {
   const figures = [{m: {arrives: 50}, glyph: {}}];
   const shownWith = lens => {
-    const ctx = {lens, isQuiet: true, store: {}, narrator: {narrationOf: () => ({subject: ['n1']})}};
+    const ctx = {lens, store: {}, narrator: {narrationOf: () => ({subject: ['n1']})}};
     return relevantOf(figures, {...ctx, shot: shotOf(ctx, {time: 10})}, 10, () => false);
   };
   assert.deepEqual(shownWith({}), []);

@@ -27,13 +27,9 @@ test('the words are on the messages that the sentence names', () => {
   assert.deepEqual(named(['n1', 'n2'], ['n1', 'n3', true], ['n1', 'n4', true]), ['n1n2']);
 });
 
-test('an arrow ends at a tag, and does not leave a sender that is down', () => {
+test('an arrow ends before the words at its receiver', () => {
   const centre = {x: 100, y: 0};
   const pill = {l, m: {}, a: centre, b: centre, stop: 1, type: 16, written: [words(195)]};
-  const ends = isOrphan => {
-    const points = route({color: 'message'}, pill, isOrphan)[0][1].points.split(' ');
-    return [points[0], points.at(-2)].map(Math.round);
-  };
-  assert.deepEqual(ends(false), [0, 173]);
-  assert.deepEqual(ends(true), [100, 173]);
+  const points = route({color: 'message'}, pill)[0][1].points.split(' ');
+  assert.deepEqual([points[0], points.at(-2)].map(Math.round), [0, 173]);
 });

@@ -187,7 +187,7 @@ test('in a frame of any shape, a client takes a free corner on its own side', ()
   const cuts = ['n1 n2 c1|n3 n4 n5 c2', 'n1 n2 n5 c1|n3 n4 c2', 'n2 n3 c1 c2|n1 n4 n5'];
   for (const groups of cuts.map(cut => cut.split('|').map(side => side.split(' '))))
     for (const size of ['440 560', '620 800', '560 410']) {
-      const box = layout(...size.split(' ').map(Number), FIVE, ['c1', 'c2'], {alone: false, isQuiet: true});
+      const box = layout(...size.split(' ').map(Number), FIVE, ['c1', 'c2'], {alone: false});
       const seated = seatClients(box, {head: 1, range: () => [{seq: 1, kind: 'network', body: [{groups}]}]});
       assert.deepEqual(strays(seated, groups), [], `${groups} in ${size}`);
       assert.ok(Object.values(seated.clients).every(({label}) => label));
@@ -198,7 +198,7 @@ test('a client has the same corner in every frame, also after a later cut', () =
   const cuts = ['n1 n2 c1|n3 n4 n5 c2', 'n1 n2 c2|n3 n4 n5 c1'].map(cut => cut.split('|').map(it => it.split(' ')));
   const store = {head: 2, range: () => cuts.map(groups => ({kind: 'network', body: [{groups}]}))};
   for (const size of ['440 560', '620 800', '560 410', '900 500']) {
-    const box = layout(...size.split(' ').map(Number), FIVE, ['c1', 'c2'], {alone: false, isQuiet: true});
+    const box = layout(...size.split(' ').map(Number), FIVE, ['c1', 'c2'], {alone: false});
     const {c1, c2} = seatClients(box, store).clients;
     assert.deepEqual([c1.side, c1.y < box.cy, c2.side, c2.y < box.cy], [1, true, -1, false], size);
     assert.deepEqual(seatClients(box, {head: 0, range: () => []}, cuts).clients, {c1, c2}, 'before the cut');

@@ -9,7 +9,6 @@ import paxos from '../../static/js/lenses/paxos.js';
 import zookeeper from '../../static/js/lenses/zookeeper.js';
 import {layout} from '../../static/js/figure/stage/layout.js';
 import {valuesOnly} from '../../static/js/figure/valuesonly.js';
-import {quietLayout} from '../../static/js/figure/stage/quiet.js';
 import {ClientFigure, NodeFigure} from '../../static/js/figure/stage/nodes.js';
 
 const NAMES = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -52,13 +51,6 @@ test('a label tells term and value only where no board does, and a column has no
     assert.deepEqual(linesOf(drawn({...WALL, column: true}, model)), []);
 });
 
-test('a label with room for only one of them has the value instead of the term, if a lesson prefers it', () => {
-  const figure = nodeOn('n1', WALL);
-  figure.words.room = 4.5 * WALL.type;
-  figure.draw({...LEADER, prefersValue: true});
-  assert.deepEqual(linesOf(figure), ['leader', 'x=5']);
-});
-
 test('a crashed node keeps its name and wears a cross, also in a column', () => {
   for (const box of [PHONE, {...PHONE, column: true}]) {
     const figure = drawn(box, {...LEADER, status: 'crashed', standing: 'follows'});
@@ -94,8 +86,8 @@ test('words that lack room lose whole clauses, or break where a reader would pau
   assert.deepEqual(fitTwoLines('waits: transfer 1000', 13, room('transfer')), ['waits']);
 });
 
-test('in a small quiet ring, a client has a short name whole, and the initial of a long one', () => {
-  const box = quietLayout({w: 390, h: 200}, NAMES, ['c1'], 0, 13);
+test('in a small ring, a client has a short name whole, and the initial of a long one', () => {
+  const box = layout(390, 200, NAMES, ['c1'], {type: 13});
   assert.equal(drawn(box, {...CLIENT, name: 'Anna'}).name.textContent, 'Anna');
   assert.equal(drawn(box, {...CLIENT, name: 'Wilhelmina'}).name.textContent, 'W');
 });

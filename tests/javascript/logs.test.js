@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {boardShapes} from '../../static/js/figure/board/draw.js';
-import {namesNotes, phasesIn} from '../../static/js/figure/board/names.js';
+import {phasesIn} from '../../static/js/figure/board/names.js';
 import {phaseShapes} from '../../static/js/figure/board/phases.js';
 import {baseLens} from '../../static/js/lenses/base.js';
 import {Moment} from '../../static/js/lenses/shared/boards/moment.js';
@@ -70,15 +70,6 @@ test('on a phone, notes get room when the step speaks of them, and side notes ot
 
 test('a note on a phone is not cut', () => {
   assert.deepEqual(onPhone('delays the commit', {notes: 'Now'}), [1, true]);
-});
-
-test('a step speaks of notes by their name or their topic', () => {
-  const rows = [{note: {text: 'watermark 1', topic: 'watermark', subTopic: 'flush'}}];
-  const shots = [{outlined: ['note n1']}, {outlined: [], topics: ['flush']}, {outlined: ['n1 at 1'], topics: ['era']}];
-  assert.deepEqual(
-    shots.map(shot => namesNotes(shot, rows)),
-    [true, true, false],
-  );
 });
 
 test('a phase that is named keeps its words on a phone', () => {

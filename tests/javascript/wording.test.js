@@ -15,7 +15,7 @@ function picturesOf(step, lang) {
   ];
   return sentences.map(([beat, said]) => {
     const direction = directionOf(step, beat, said?.[lang] ?? [], false);
-    return {direction, shot: shotOf({lens: {compactBoard: 'brief'}, layers: {isQuiet: true}, direction})};
+    return {direction, shot: shotOf({lens: {}, direction})};
   });
 }
 

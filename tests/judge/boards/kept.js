@@ -3,7 +3,6 @@
 
 import {boardShapes} from '../../../static/js/figure/board/draw.js';
 import {divide} from '../../../static/js/figure/board/parts.js';
-import {sparingBoard} from '../../../static/js/lenses/shared/boards/sparing.js';
 
 const STAGES = {
   laptop: {w: 1366, h: 456, top: 50, type: 16},
@@ -15,13 +14,13 @@ const STAGES = {
 const namingFirst = board => ({...board, columns: board.columns.map((column, i) => ({...column, named: !i}))});
 
 /** The board as Details and a lesson show it, each with its area. */
-function viewsOf(board, stage, {lens}) {
+function viewsOf(board, stage) {
   const count = board.rows.length;
   const usual = divide(stage, count, 'board').board;
   return [
     ['Details', board, usual],
-    lens.compactBoard && ['a lesson', sparingBoard(namingFirst(board), [], [], []), usual],
-  ].filter(Boolean);
+    ['a lesson', namingFirst(board), usual],
+  ];
 }
 
 const wordsIn = ([tag, , ...children]) => (tag === 'text' ? children : children.filter(Array.isArray).flatMap(wordsIn));
@@ -71,7 +70,7 @@ export function lossesOn(board, complete, ctx) {
   if (board.kind === 'lanes') return lossesInLanes(board, ctx.i18n);
   if (board.kind !== 'logs' && board.kind !== 'ballots') return [];
   return Object.entries(STAGES).flatMap(([size, stage]) =>
-    viewsOf(board, stage, ctx).flatMap(([name, shown, area]) => {
+    viewsOf(board, stage).flatMap(([name, shown, area]) => {
       const {shapes, grid} = boardShapes(shown, area, stage.type, ctx.i18n);
       const marks = marksIn(shapes);
       const ends = shapes.find(shape => shape[1].class === 'board-earlier').slice(2);

@@ -26,15 +26,15 @@ const GROWTH = 1.3;
 const MOST_LABELS = 9;
 /** The ring is tried at these shares of its largest size. */
 const SHARES = Array.from({length: 14}, (_, i) => 1 - 0.04 * i);
-/** The ring always leaves room for two clients, so that no node moves when one comes. It also leaves room for those in
- * the lower corners, if it has any. */
+/** The ring always leaves room for two clients, so that no node moves when one comes. If the cast is fixed, it also leaves
+ * room for those in the lower corners. */
 const USUAL_CLIENTS = ['a', 'b'];
 const CORNERS = 4;
 
 /**
  * @param {number} w @param {number} h room for the ring, without the caption
  * @param {string[]} nodes @param {string[]} clients
- * @param {{scale?: number, top?: number, bare?: boolean, type?: number, alone?: boolean, tall?: boolean, crowded?: boolean}} [options] type: the smallest size of
+ * @param {{scale?: number, top?: number, bare?: boolean, type?: number, alone?: boolean, tall?: boolean, crowded?: boolean, isCastFixed?: boolean}} [options] type: the smallest size of
  *   text, in px; bare: no labels, so no room for them; alone: no board is beside the ring, so labels have a second line;
  *   tall: they have it also in a ring that keeps its size for a board; crowded: small clients, three on a side
  * @returns {Layout}
@@ -44,10 +44,10 @@ export function layout(
   h,
   nodes,
   clients,
-  {scale = 1, top = 0, bare = false, type = 16, alone = true, tall = alone, crowded = false} = {},
+  {scale = 1, top = 0, bare = false, type = 16, alone = true, tall = alone, crowded = false, isCastFixed = false} = {},
 ) {
   const frame = {w, h, scale, top, bare, type, alone};
-  const expected = clients.length > USUAL_CLIENTS.length ? clients.slice(0, CORNERS) : USUAL_CLIENTS;
+  const expected = isCastFixed && clients.length > USUAL_CLIENTS.length ? clients.slice(0, CORNERS) : USUAL_CLIENTS;
   const merits = SHARES.map(share => meritOf(arrange(frame, nodes, expected, share)) + share);
   return arrange(frame, nodes, clients, SHARES[merits.indexOf(Math.max(...merits))], tall, crowded);
 }

@@ -90,6 +90,7 @@ function ringIn(parts, staging) {
     type: frame.room.type,
     bare: frame.isBare,
     alone: !parts.board && !shot.hasPanel && !frame.hasPanelBelow,
+    isCastFixed: Boolean(shot.partitions),
     tall: (!parts.board || hidesBoard(shot)) && !hasPanelForBoard(shot),
   };
   /** @param {string[]} clients @param {boolean} crowded */

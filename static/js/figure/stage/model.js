@@ -8,6 +8,7 @@ import {candidateHue, shortText} from '../../lenses/values.js';
 import {hasFace} from '../faces.js';
 import {clockText, patienceOf, ringOf} from './facts.js';
 import {inFocus, measureOfClient} from './measures.js';
+import {isDirected} from './shot.js';
 import {markOf, pendingVerb} from '../../core/pending.js';
 
 export {flyingMessages} from './facts.js';
@@ -232,10 +233,10 @@ const SEQUENTIAL = /[\w/.-]*(?<!\d)0\d{9}\b/g;
 
 /** In a lesson without terminals, what a client of ZooKeeper has printed last.
  * @param {Ctx} ctx @param {import('../../types.js').Fields} state @param {string} id */
-function outputNote({direction, i18n}, {output, phase, typing, tasks = {}}, id) {
-  if (!direction || !output?.length) return '';
+function outputNote({shot, i18n}, {output, phase, typing, tasks = {}}, id) {
+  if (!isDirected(shot) || !output?.length) return '';
   if (phase === 'closed') return i18n.t('stage.client.no-session');
-  if (direction.hasShell && !direction.asks) return '';
+  if (shot?.hidden.includes('output')) return '';
   const [oldest] = Object.keys(tasks);
   if (!typing && output.at(-1).task < Number(oldest)) return ''; // an earlier program has printed it
   const lines = output.map((/** @type {{text: string}} */ {text}) => ({text: text.replace(SEQUENTIAL, shortPath)}));

@@ -26,7 +26,7 @@ import {clientsIn, litBy, namesOf, presentIn} from './direction.js';
  * @typedef {object} Shot
  * @property {Objects} focus of a lesson
  * @property {Objects} named by a lesson's words
- * @property {string[]} hidden the parts that a lesson withholds, from the text forms too
+ * @property {string[]} hidden the parts that a lesson withholds, from the text forms too. Its terminals take the clients' `output`
  * @property {string[]|null} present the nodes and clients on the stage; null for all
  * @property {string[]|null} lit those that the sentence or its step is about; null if it singles nobody out
  * @property {string[]} seated the clients that get a seat first, where not all have one
@@ -58,7 +58,7 @@ export function shotOf(ctx, shown = {}) {
   return {
     focus,
     named,
-    hidden: hide,
+    hidden: direction?.hasShell && !direction.asks ? [...hide, 'output'] : hide,
     present: presentIn({focus, named, hide}),
     lit: isArranging ? null : (lit ?? (subject.length ? subject : null)),
     seated: [...clientsIn({focus, named}), ...subject.filter(id => shown.view?.nodes[id]?.client)],

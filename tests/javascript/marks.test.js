@@ -1,14 +1,11 @@
-/** The quiet ring's marks: what a client was told, the colours of messages, and where timers' targets stand. */
+/** What a client was told, and where timers' targets stand in *Details*. */
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import {catalogue} from '../judge/theatre.js';
 import {I18n} from '../../static/js/core/i18n.js';
-import {textWidth} from '../../static/js/core/widths.js';
-import {quietColour} from '../../static/js/figure/stage/cargo.js';
 import {distanceTo} from '../../static/js/figure/stage/labels.js';
-import {quietLayout} from '../../static/js/figure/stage/quiet.js';
-import {slotShapes} from '../../static/js/figure/stage/slots.js';
+import {layout} from '../../static/js/figure/stage/layout.js';
 import {timerSpot} from '../../static/js/figure/stage/timer-spots.js';
 import {askedOfService, askedOfZooKeeper} from '../../static/js/lenses/shared/asked.js';
 import {baseLens} from '../../static/js/lenses/base.js';
@@ -49,31 +46,14 @@ test('a client of ZooKeeper that has lost its connection was not refused', () =>
   assert.equal(said(askedOfZooKeeper({}, {rules: [], before}, i18n)), 'create /a | no answer | unknown');
 });
 
-test('a message is neutral unless it carries a value or a vote', () => {
-  const colour = (type, fields, hasOwnColours) => quietColour({type, fields}, 'own', hasOwnColours);
-  assert.equal(colour('AppendEntries', {entries: []}), 'message');
-  assert.equal(colour('AppendEntries', {entries: [{term: 1}]}), 'append');
-  assert.equal(colour('Proposal', {txn: {command: {op: 'put'}}}), 'append');
-  assert.equal(colour('PreCommit', {txn: 't1'}), 'message');
-  assert.equal(colour('Vote', {txn: 't1', yes: true}), 'own');
-  assert.equal(colour('Promise', {accepted: null}, true), 'message');
-  assert.equal(colour('Promise', {accepted: {value: 'red'}}, true), 'own');
-});
-
 const RINGS = {laptop: [{w: 820, h: 470}, 12, 20], phone: [{w: 390, h: 250}, 8, 15], wall: [{w: 1150, h: 900}, 12, 30]};
 for (const [name, [frame, top, type]] of Object.entries(RINGS))
   for (const count of [3, 5]) {
     const ids = Array.from({length: count}, (_, i) => `n${i + 1}`);
-    const box = quietLayout(frame, ids, ['c1'], top, type);
+    const box = layout(frame.w, frame.h, ids, ['c1'], {top, type, alone: false});
 
-    test(`timers' targets cover no label and no slots: ${name}, ${count} nodes`, () => {
-      const slots = ids.flatMap(
-        node => slotShapes({label: 'stage.board.logs', node, need: 3, names: []}, box, i18n).written,
-      );
-      const areas = [
-        ...Object.values({...box.nodes, ...box.clients}).map(({label}) => label),
-        ...slots.map(({x, y, w, h}) => ({left: x - w / 2, right: x + w / 2, top: y - h / 2, bottom: y + h / 2})),
-      ];
+    test(`timers' targets cover no label: ${name}, ${count} nodes`, () => {
+      const areas = Object.values({...box.nodes, ...box.clients}).map(({label}) => label);
       for (const id of ids)
         assert.ok(
           areas.every(area => distanceTo(timerSpot(box, id), area) >= 12),
@@ -94,12 +74,5 @@ for (const [name, [frame, top, type]] of Object.entries(RINGS))
           ];
           assert.ok(dx * ux + dy * uy < 0 || Math.abs(dx * uy - dy * ux) >= 16, `${id} to ${other}`);
         }
-    });
-
-    test(`a client has room for its request and its answer: ${name}, ${count} nodes`, () => {
-      const {lines, left, right} = box.clients.c1.label;
-      assert.equal(lines, 2);
-      for (const words of ['write x=8', '1000 to B', 'confirmed', 'told purple'])
-        assert.ok(textWidth(words, type) <= right - left, words);
     });
   }
