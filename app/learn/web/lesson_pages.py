@@ -166,9 +166,7 @@ def stages_of(lesson: Lesson) -> list[str]:
     """Return the module that is likely to draw the first step. The page fetches any other that it needs."""
     first = lesson.about.step[0]
     service = (first.show or lesson.config.services)[0]
-    has_shelves = (
-        service in WITH_SHELVES and not lesson.about.plain and first.panel not in ("znodes", "shell")
-    )
+    has_shelves = service in WITH_SHELVES and first.panel not in ("znodes", "shell")
     return ["figure/ring/live.js" if has_shelves else "figure/stage/stage.js"]
 
 

@@ -44,7 +44,7 @@ function pointersOn({direction, store, narrator, showing}) {
 }
 
 /** Whether a lens can have the ring or the rows. @param {Lens} lens */
-export const hasShelves = lens => Boolean(lens.shelves) && !lens.mountPicture && !lens.isValuesOnly;
+export const hasShelves = lens => Boolean(lens.shelves) && !lens.mountPicture;
 
 /** Only a room has the switch *Details*. @param {Pick<Ctx, 'layers'>} ctx */
 export const wantsDetails = ({layers}) => layers?.isQuiet === false;

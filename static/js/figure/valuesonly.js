@@ -1,10 +1,13 @@
 /** A stage for those who know no protocol yet: values, and who leads. Terms, logs, timers, votes, majorities, disks and the board come with the lessons that explain them. */
 
+import {Moment} from '../lenses/shared/boards/moment.js';
 import {situationsOf} from '../lenses/shared/scene.js';
 import {CALM, atRest, tell} from '../lenses/situations/telling.js';
 
 /** @typedef {import('../types.js').Lens} Lens */
 /** @typedef {import('../lenses/shared/boards/types.js').Board} Board */
+
+/** @import {Plot, Shelf, Shelves} from '../lenses/shared/shelf-types.js' */
 
 /** @type {WeakMap<Lens, Lens>} */
 const made = new WeakMap();
@@ -70,11 +73,64 @@ function plainSituations(lens, scene) {
     .flatMap(told => (told.key in PLAIN_SITUATIONS ? [{...told, key: PLAIN_SITUATIONS[told.key]}] : []));
 }
 
+/** One cell with a server's value, in place of its log. A spare server has none. @param {Moment} moment @param {string} id
+ * @returns {Shelf} */
+function valueShelf(moment, id) {
+  const {lens, i18n, members} = moment;
+  const state = moment.state(id);
+  if (
+    lens.isOutsider?.(
+      id,
+      members.map(it => moment.state(it)),
+    )
+  )
+    return {cells: [], role: []};
+  const text = moment.view.nodes[id].status === 'crashed' ? '' : lens.centre(state, i18n);
+  const hasCrown = moment.up.includes(id) && lens.standing(state) === 'leads';
+  return {
+    cells: [{key: 'value', text, look: text ? 'outline' : 'empty', tone: 'blue'}],
+    role: hasCrown ? [{text: i18n.t('role.leader'), tone: 'ink'}] : [],
+    hasCrown,
+  };
+}
+
+/** A state without its cause. A crashed server keeps only the bold words of its role, because disks have not been explained.
+ * @param {Shelf} shelf @param {boolean} isCrashed @returns {Shelf} */
+function stateShelf(shelf, isCrashed) {
+  if (isCrashed)
+    return {
+      cells: shelf.cells.map(({key}) => ({key, text: '', look: 'empty'})),
+      role: shelf.role.filter(({tone}) => tone),
+    };
+  return {
+    ...shelf,
+    cells: shelf.cells.map(({key, text, look, tone, icon}) => ({
+      key,
+      text,
+      look,
+      tone,
+      icon: icon === 'lock' ? icon : undefined,
+    })),
+  };
+}
+
+/** @param {Lens} lens the whole one @param {Moment} moment @param {Plot} plot @returns {Shelves} */
+function plainShelves(lens, moment, plot) {
+  const {view, time, i18n, trace, members} = moment;
+  const whole = lens.hasLogShelves ? undefined : lens.shelves?.(new Moment(view, lens, time, i18n, trace), plot);
+  const shelfOf = (/** @type {string} */ id) =>
+    whole ? stateShelf(whole.servers[id], view.nodes[id].status === 'crashed') : valueShelf(moment, id);
+  return {servers: Object.fromEntries(members.map(id => [id, shelfOf(id)])), hasLabels: false, waits: whole?.waits};
+}
+
 /** @param {Lens} lens @returns {Lens} */
 const lensOfValues = lens => ({
   ...lens,
   standing: s => (showsLeader(lens, s) ? 'leads' : 'follows'),
   board: lens.board && lens.isStore ? moment => applesOf(/** @type {Board} */ (lens.board?.(moment, null))) : null,
+  shelves: lens.shelves && ((moment, plot) => plainShelves(lens, moment, plot)),
+  hasLogShelves: false,
+  cargo: undefined,
   operations: () => [],
   pill: (m, i18n) =>
     m.service === lens.client || m.type === 'ClientReply' || lens.isStore

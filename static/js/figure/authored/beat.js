@@ -4,6 +4,7 @@ import {Moment} from '../../lenses/shared/boards/moment.js';
 import {slotsOf} from '../../lenses/shipped/slots.js';
 import {Following} from '../board/following.js';
 import {viewAfterAction} from '../ring/requests.js';
+import {isSpare} from '../ring/shot-servers.js';
 import {endpointsOf, namesOf} from '../stage/direction.js';
 import {requestsIn} from './clients.js';
 import {tripsIn} from './messages.js';
@@ -62,7 +63,15 @@ export class AuthoredBeat {
       shelves: (_, plot) => shelvesFor(this, followed, plot),
       ...(this.hidden.includes('timers') && {ring: () => ''}),
     };
-    return {...scene, lens: shown, position: this.positionIn(ctx, followed), requests: requestsIn(this, scene, ctx)};
+    const unnamed = followed.moment.members.filter(id => this.hidden.includes('others') && !this.subject.includes(id));
+    const absent = unnamed.filter(id => isSpare(scene, id));
+    return {
+      ...scene,
+      lens: shown,
+      absent,
+      position: this.positionIn(ctx, followed),
+      requests: requestsIn(this, scene, ctx),
+    };
   }
 
   /** None where somebody chooses among the messages, and so must see them all.

@@ -43,7 +43,7 @@ function crown({shelf, hasFallenCrown, status}, isLined) {
 
 /** @param {Server} server @param {Shot} shot @param {Layout} layout @returns {Shape} */
 export function discShape(server, {servers}, {seats, sizes, isLined}) {
-  const {id, status, shelf} = server;
+  const {id, status, shelf, isSpare} = server;
   const isCrashed = status === 'crashed';
   const size = Math.max(NAME_TYPE, (sizes.labelType * DISC_RADIUS) / seats[id].r);
   const name = fitted(id, 1.75 * DISC_RADIUS, {size, least: 0.7 * size, weight: SEMIBOLD});
@@ -52,8 +52,8 @@ export function discShape(server, {servers}, {seats, sizes, isLined}) {
     circle(RIM_RADIUS + 9, 'focus-ring', {key: 'focus'}),
     shelf.votes && !isCrashed ? rim(shelf.votes, voters) : null,
     group({key: isCrashed ? 'down' : 'up', class: isCrashed ? 'jolts' : ''}, [
-      circle(DISC_RADIUS, 'disc body'),
-      textShape(name.words, {y: -1, size: name.size, tone: isCrashed ? 'crashed' : 'inverse'}),
+      circle(DISC_RADIUS, isSpare ? 'disc body spare' : 'disc body'),
+      textShape(name.words, {y: -1, size: name.size, tone: isCrashed ? 'crashed' : isSpare ? 'muted' : 'inverse'}),
     ]),
     status === 'up' ? null : badge(status),
     crown(server, isLined),

@@ -18,10 +18,12 @@ import {unwalledCuts} from './walls.js';
 /** @param {string} name @param {(Shape|null)[]} shapes */
 const layer = (name, shapes) => group({key: name, class: name, 'aria-hidden': 'true'}, shapes);
 
-/** @param {Layout} layout */
-function cards({seats, sizes}) {
+/** @param {Shot} shot @param {Layout} layout */
+function cards({servers}, {seats, sizes}) {
   const corner = 0.2 * sizes.cellHeight + sizes.gap;
-  const shapes = Object.entries(seats).map(([key, {card}]) => rectangle(card, corner, 'shelf-card', {key}));
+  const shapes = servers
+    .filter(({shelf, isSpare}) => shelf.cells.length || !isSpare)
+    .map(({id}) => rectangle(seats[id].card, corner, 'shelf-card', {key: id}));
   return layer('shelf-cards', shapes);
 }
 
@@ -126,7 +128,7 @@ function labelShape({key, kind, shapes, middle, box, points, tone}, {sizes}) {
 
 /** @param {Shot} shot @param {Layout} layout @returns {Shape[]} */
 export function pictureShapes(shot, layout) {
-  const ground = [cards(layout), glow(shot, layout)];
+  const ground = [cards(shot, layout), glow(shot, layout)];
   const isGlowUnderShelves = layout.geometry === 'phone' && !layout.isLined;
   return [
     lines(shot, layout),

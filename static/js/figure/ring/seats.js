@@ -34,6 +34,7 @@ export function placeCells(cells, shelf, indent, {gap, cellHeight}) {
 /** The middle of a disc, and the side of the ring that it is on: 1 right, -1 left, 0 top.
  * @param {number} place @param {number} count @param {Fitted} geometry */
 function discPlace(place, count, {angles, drops, frame, hub, radii, scale, sizes}) {
+  if (count === 1) return {...hub, side: 0};
   const side = place === 0 ? 0 : place <= count / 2 ? 1 : -1;
   const degrees = side && angles[count][(side > 0 ? place : count - place) - 1];
   const angle = (degrees * Math.PI) / 180;

@@ -68,6 +68,12 @@ function serverInWords(scene, id, {cells, flag}, conditions) {
     .join(', ');
 }
 
+/** Whether the cluster's configuration lacks it. @param {Pick<Scene, 'lens'|'view'>} scene @param {string} id */
+export function isSpare({lens, view}, id) {
+  const states = () => Object.values(view.nodes).flatMap(({services}) => services[lens.service]?.state ?? []);
+  return Boolean(lens.isOutsider?.(id, states()));
+}
+
 /** Whether it led at some time in this story. @param {Scene} scene @param {string} id */
 const hasLed = ({lens, position}, id) =>
   !lens.isLeaderless && position.told.some(({before}) => leaders(before, lens).includes(id));
@@ -87,6 +93,7 @@ export function serverOf(scene, id, shelf) {
     isSubject: id === position.subject[0] && !isDown,
     hasFallenCrown: isDown && hasLed(scene, id),
     isObserver: Boolean(lens.isObserver?.(id)) || lens.standing(services[lens.service]?.state ?? {}) === 'observes',
+    isSpare: !isDown && isSpare(scene, id),
     timer: timeLeft(scene, id),
     said: serverInWords(scene, id, shelf, conditions),
   };

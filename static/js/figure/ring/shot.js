@@ -28,6 +28,7 @@ import {serverOf, timeLeft} from './shot-servers.js';
  * @property {string[]} timingOut the servers whose timers are marked to fire
  * @property {Record<string, string>} names with which a screen reader begins each server
  * @property {Record<string, string>} players who plays each server, in a class
+ * @property {string[]} [absent] the servers that a lesson has not brought in yet
  * @property {boolean} isBroken
  */
 
@@ -74,7 +75,8 @@ function cutWithin(cut, sides) {
 export function shotOf(scene) {
   const {lens, view, picture, isBroken} = scene;
   const {servers: held, ...shelves} = shelvesOf(scene);
-  const servers = serversOf(view, lens).map(id => serverOf(scene, id, held[id] ?? {cells: [], role: []}));
+  const present = serversOf(view, lens).filter(id => !scene.absent?.includes(id));
+  const servers = present.map(id => serverOf(scene, id, held[id] ?? {cells: [], role: []}));
   const clients = clientsOf(scene);
   const isDrawn = (/** @type {string} */ id) => [...servers, ...clients].some(it => it.id === id);
   const groups = sidesOf(view, view.network.groups).map(side => side.filter(isDrawn));

@@ -13,6 +13,7 @@
  * @property {boolean} isSubject whether the sentence is about it. It then has a halo
  * @property {boolean} hasFallenCrown whether it led until it crashed in this story
  * @property {boolean} isObserver an observer has a smaller disc, and no part in a majority
+ * @property {boolean} isSpare a spare server is no member of the cluster, and has a hollow disc
  * @property {number|null} timer how much of its time-out is left, from 0 to 1; null without a timer on its rim
  * @property {string} said all of it in words, for a screen reader
  */

@@ -8,8 +8,8 @@ import {loadDetails} from '../../figure/stages.js';
 /** `stages_of` in app/learn/web/lesson_pages.py lets the browser fetch them early. @param {Ctx} ctx @param {Step[]} steps */
 export async function loadStages({lenses}, steps) {
   /** @type {import('../../figure/stages.js').Kinds} */ const kinds = {};
-  const areShelved = steps.flatMap(({show, plain, picture}) =>
-    show.map(service => !plain && !picture && hasShelves(lenses.of(service))),
+  const areShelved = steps.flatMap(({show, picture}) =>
+    show.map(service => !picture && hasShelves(lenses.of(service))),
   );
   const loadRing = async () => Object.assign(kinds, {RingStage: (await import('../../figure/ring/live.js')).RingStage});
   await Promise.all([areShelved.includes(true) && loadRing(), areShelved.includes(false) && loadDetails(kinds)]);
