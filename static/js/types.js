@@ -212,9 +212,8 @@
  * @typedef {{index: number, era: number, label: string, committed: boolean, durable: boolean, name?: string,
  *   longLabel?: string}} Cell */
 /** `color` is a family of messages (or the name of any other colour token); `sign` replaces a reply's + or −.
- * @typedef {{tag: string, color: string, reply: boolean, ok: boolean, small: boolean, sign?: string, idle?: boolean, aside?: boolean, fills?: string}} MessageLook
- *   idle: it carries nothing that a client has asked for; aside: a small one that gets words only where a lesson has it in focus;
- *   fills: the slots that count it, `beat.slots.NAME` */
+ * @typedef {{tag: string, color: string, reply: boolean, ok: boolean, small: boolean, sign?: string, idle?: boolean, aside?: boolean}} MessageLook
+ *   idle: it carries nothing that a client has asked for; aside: a small one that gets words only where a lesson has it in focus */
 /** A word in small print under a node: `promised 3.n1`; with an era it wears that era's colour.
  * @typedef {{label: string, value: string, era?: number}} NodeLine */
 /** Something to be seen on a node's rim; `since` (virtual µs) makes it say for how long.

@@ -15,7 +15,7 @@ const FRAME_PX = 3;
 const isCrashed = ({status}) => status === 'crashed';
 
 /** Each column is a group, so that it slides as a whole. @param {Grid} grid @param {Board} board @returns {Shape[]} */
-export function columnShapes(grid, {kind, isBrief}) {
+export function columnShapes(grid, {kind, isCloseUp}) {
   const hasDisks = kind === 'logs' || kind === 'ballots';
   const {type, card, top, foot, bottom} = grid;
   return grid.columns.map(({column, x, width}, i) => {
@@ -25,7 +25,7 @@ export function columnShapes(grid, {kind, isBrief}) {
     const from = Math.max(card.top + 4, top - 0.9 * type); // under what spans the columns
     const band = {y: from, width, height: end - from, rx: 0.5 * type};
     const fitting = column.short && textWidth(column.title, type) > place.room ? column.short : column.title;
-    const title = isBrief && column.title === grid.columns[i - 1]?.column.title ? '' : fitting;
+    const title = isCloseUp && column.title === grid.columns[i - 1]?.column.title ? '' : fitting;
     return [
       'g',
       {
@@ -45,7 +45,10 @@ export function columnShapes(grid, {kind, isBrief}) {
           const span = spanOf(row, grid.columns, i);
           return (
             span &&
-            cellShape(row.id, row.cells[column.key], {...span, y}, grid, {isBrief, isDown: hasDisks && isCrashed(row)})
+            cellShape(row.id, row.cells[column.key], {...span, y}, grid, {
+              isCloseUp,
+              isDown: hasDisks && isCrashed(row),
+            })
           );
         }),
       ],
@@ -81,10 +84,9 @@ export function briefOf({text, brief = text}, room, type) {
 }
 
 /** @param {string} id @param {BoardCell} cell @param {{x: number, y: number, width: number}} place @param {Grid} grid
- * @param {{isBrief?: boolean, isDown: boolean}} options isBrief: it stays the same cell when its words change; isDown: it is on
- *   the disk of a crashed node @returns {Shape} */
-function cellShape(id, cell, {x, y, width}, {type, height: row, isTall}, {isBrief, isDown}) {
-  const height = Math.min(row - 0.25 * type, (isBrief && !cell.sub ? 2.4 : 3.1) * type);
+ * @param {{isCloseUp?: boolean, isDown: boolean}} options isDown: it is on the disk of a crashed node @returns {Shape} */
+function cellShape(id, cell, {x, y, width}, {type, height: row, isTall}, {isCloseUp, isDown}) {
+  const height = Math.min(row - 0.25 * type, (isCloseUp && !cell.sub ? 2.4 : 3.1) * type);
   const room = width - (cell.short ? 0.55 : 0.8) * type;
   const fitting = (words = '') => (cell.short && textWidth(words, type) > room ? '' : words);
   const text = fitting(isTall ? cell.text : briefOf(cell, room, type)) || (cell.short ?? '');
@@ -106,7 +108,7 @@ function cellShape(id, cell, {x, y, width}, {type, height: row, isTall}, {isBrie
   const box = {x: x + 0.2 * type, y: y - height / 2, width: width - 0.4 * type, height, rx: 0.45 * type};
   return [
     'g',
-    {key: isBrief ? `${id} ${colour}` : `${id} ${cell.text} ${cell.sub}`, class: look, 'data-label-of': id},
+    {key: `${id} ${cell.text} ${cell.sub}`, class: look, 'data-label-of': id},
     ['rect', {...box, fill: hue, stroke: hue}],
     ...lineShapes({...words, ink: cell.ink}, {x: x + width / 2, y, room, type}),
     cell.look === 'dashed' || cell.look === 'doomed' ? frameShape(box) : null,
@@ -181,11 +183,10 @@ function ruleShape({rows, columns, middles, height}, x, end) {
 /** The line behind what is committed, with its word where that has room, and the remark, which gives way to the
  * columns' feet, and to that word if it is grey. @param {Board} board @param {Grid} grid
  * @returns {(Shape|null)[]} */
-export function footShapes({line, remark, isBrief}, grid) {
+export function footShapes({line, remark}, grid) {
   const {columns, folds, card, foot, feet, type, bottom} = grid;
   const left = card.left + 0.6 * type;
-  const beside = Math.max(left, ...columns.map(one => one.x + one.width)) + textWidth(remark?.text ?? '', type) + type;
-  const right = Math.min(card.right - 0.6 * type, isBrief && !remark?.sub ? beside : Infinity);
+  const right = card.right - 0.6 * type;
   const hasLogEnds = grid.rows.some(({row}) => endsEarlier(row, columns)); // whose words stand over the folds
   const after =
     columns.find(({column}) => column.key === line?.after) ??

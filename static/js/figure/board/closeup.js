@@ -29,7 +29,7 @@ function commandsOnly(board) {
     return {...row, title: '', sub: '', brief: '', cells: Object.fromEntries(cells)};
   });
   const columns = board.columns.map(column => ({...column, title: column.short || column.title, foot: undefined}));
-  return {...board, rows, columns, isBrief: true, notes: undefined, remark: undefined};
+  return {...board, rows, columns, isCloseUp: true, notes: undefined, remark: undefined};
 }
 
 /** The focused cell's words, after those of its row and column. @param {LiveTable} table */

@@ -23,7 +23,7 @@ const NARROW_EM = 24.5;
 /** Logs without their rows' terms, and with "x=1 · 2" for "x=1 · term 2". In an election those terms and the notes matter more.
  * @param {Board} board @returns {Board} */
 function narrowed(board) {
-  if (board.kind !== 'logs' || board.whole || board.isBrief || board.notes || board.columns.length < 2) return board;
+  if (board.kind !== 'logs' || board.whole || board.isCloseUp || board.notes || board.columns.length < 2) return board;
   const shorter = (/** @type {BoardCell} */ cell) => {
     const brief = cell.brief?.replace(/ · \D+ (\d\S*)$/, ' · $1');
     return {...cell, brief};
@@ -35,16 +35,15 @@ function narrowed(board) {
   return {...board, rows, isSqueezed: true, leastEm: 4.2};
 }
 
-/** In place of a card: a line in each row that is empty. @param {Board} board @param {Grid} grid @returns {Shape} */
-function briefFrame({kind}, {disc, r, type, rows, card, columns, folds, notes}) {
-  const end = notes.room ? notes.x - 0.5 * type : card.right;
+/** A close-up has no card, but a line in each row that is empty. @param {Grid} grid @returns {Shape} */
+function closeUpLines({disc, r, type, rows, card, columns, folds}) {
   const isFilled = (/** @type {Grid['rows'][0]} */ {row}) =>
     row.earlier || (columns.length ? columns.some(at => row.cells[at.column.key]) : folds[0]?.counts[row.id]);
-  const lines = kind === 'replicas' ? [] : rows.filter(one => !isFilled(one));
+  const lines = rows.filter(one => !isFilled(one));
   return [
     'g',
-    {key: 'brief', class: 'brief'},
-    ['path', {class: 'lane', d: lines.map(({y}) => `M${disc + r + 0.5 * type} ${y}H${end}`).join('')}],
+    {key: 'close-up', class: 'close-up'},
+    ['path', {class: 'lane', d: lines.map(({y}) => `M${disc + r + 0.5 * type} ${y}H${card.right}`).join('')}],
   ];
 }
 
@@ -79,7 +78,7 @@ export function boardShapes(given, area, type, i18n, hasDiscs = true) {
   const controls = painted.filter(shape => shape?.[1]['data-action']);
   /** @type {Shape[]} */
   const shapes = [
-    board.isBrief ? briefFrame(board, grid) : ['rect', card],
+    board.isCloseUp ? closeUpLines(grid) : ['rect', card],
     ['g', {}, ...columnShapes(grid, board)],
     ['g', {}, ...foldShapes(grid)],
     ['g', {}, ...cutShapes(grid)],

@@ -18,8 +18,6 @@ const TITLES_EM = 1.9,
   WIDE_EM = 40,
   NOTES_EM = 11,
   TIMER_EM = 6;
-/** On a wide brief board the notes stay near the columns, but at least this far from the heads. */
-const NEAR_EM = 14;
 /** A narrower head has one line. */
 export const TWO_LINE_HEAD_EM = 6;
 
@@ -78,11 +76,11 @@ function namedGrid(board, area, type) {
  *   isTight: nothing is wider than its words need */
 function fittedGrid(board, area, type, {hasBareHeads, isTight = false}) {
   const rows = folded(board.rows);
-  const frame = frameOf(area, type, Math.min(board.rows.length, MOST_ROWS), board.isBrief ? '' : board.kind);
+  const frame = frameOf(area, type, Math.min(board.rows.length, MOST_ROWS), board.isCloseUp ? '' : board.kind);
   const wide = (area.right - area.left) / type;
   const isTall = frame.height >= TALL_EM * type;
   const needs = isTight ? neededEm(board) : {head: Infinity, notes: Infinity};
-  const isBare = board.isBrief || (hasBareHeads && wide < 36);
+  const isBare = board.isCloseUp || (hasBareHeads && wide < 36);
   const head = {
     x: frame.disc + frame.r + 0.5 * type,
     room: (isBare ? 0 : Math.min(headEm(board, wide), needs.head)) * type,
@@ -95,8 +93,6 @@ function fittedGrid(board, area, type, {hasBareHeads, isTight = false}) {
   const [left, right] = [head.x + head.room + 0.3 * type, notes.x - (notes.room ? 0.7 * type : 0)];
   const placed = board.kind === 'replicas' ? [] : columnsOf(board, {left, right}, type, {isTall, isTight});
   const columns = placed.filter(one => 'column' in one);
-  const end = Math.max(left + NEAR_EM * type, ...placed.map(({x, width}) => x + width + type));
-  if (board.isBrief && wide >= WIDE_EM) notes.x = Math.min(notes.x, end);
   return {
     ...{...frame, area, head, notes, isTall, columns},
     folds: placed.filter(one => 'counts' in one),
@@ -199,7 +195,7 @@ function columnsOf(board, {left, right}, type, options) {
 }
 
 /** @param {Column} column @param {Board} board @param {number} type @param {{isTall: boolean, isTight: boolean}} options */
-function widthOf({key, title, foot}, {rows, kind, isBrief}, type, {isTall, isTight}) {
+function widthOf({key, title, foot}, {rows, kind, isCloseUp}, type, {isTall, isTight}) {
   const cells = rows.flatMap(({cells: {[key]: cell}}) =>
     cell ? (isTall ? [cell.text, cell.sub ?? ''] : [cell.brief ?? cell.text]) : [],
   );
@@ -207,6 +203,6 @@ function widthOf({key, title, foot}, {rows, kind, isBrief}, type, {isTall, isTig
     ...cells.map(words => textWidth(words, type) + (isTight ? 0.9 : 1.1) * type),
     ...[title, foot?.text ?? '', foot?.sub ?? ''].map(words => textWidth(words, type) + 0.4 * type),
   );
-  const leastEm = isTight ? 2.4 : isBrief ? 4 : 4.8;
+  const leastEm = isTight ? 2.4 : isCloseUp ? 4 : 4.8;
   return Math.min((kind === 'logs' ? 13 : 18) * type, Math.max(leastEm * type, widest));
 }

@@ -14,12 +14,12 @@ const TARGET_PX = 24;
 const MOST_APPLES = 3;
 
 /** It lays out its own columns, none of which can give way. @param {Board} board @param {Grid} grid */
-export function quorumColumns({columns, isBrief}, {type, card, free}) {
+export function quorumColumns({columns}, {type, card, free}) {
   const left = free.left - type / 2;
   const whole = card.right - 4 - left;
   const hasControls = columns.some(({controls}) => controls?.length);
   const least = hasControls ? Math.max(3 * type + 2 * TARGET_PX, 6.4 * type) : 4 * type;
-  const width = Math.min(9.6 * type, Math.max(isBrief ? 0.32 * whole : whole < 30 * type ? 0 : 0.29 * whole, least));
+  const width = Math.min(9.6 * type, Math.max(whole < 30 * type ? 0 : 0.29 * whole, least));
   const quorums = columns.slice(1).map((column, i) => ({column, x: left + whole - (2 - i) * width, width}));
   return [{column: columns[0], x: left, width: whole - quorums.length * width}, ...quorums];
 }

@@ -1,7 +1,7 @@
 /** A drawing as plain data, and the SVG that is kept in step with it. */
 
 import {set, svg, text} from '../../core/dom.js';
-import {fitClauses, fitText, fitTwoLines, textWidth} from '../../core/widths.js';
+import {fitClauses, fitText, fitTwoLines} from '../../core/widths.js';
 
 /** A shape keeps its element for as long as it has the same `key`, or without one the same place. Its children are
  * shapes, or one text.
@@ -68,25 +68,6 @@ export function lineShapes({text: first, sub = '', tone = '', ink}, {x, y, room,
     words,
   ]);
 }
-
-/** @typedef {import('../../lenses/shared/boards/types.js').Phrase} Phrase */
-
-/** @param {Phrase} phrase */
-export const wordsOf = phrase => phrase.map(({text}) => text).join(' ');
-
-/** The first form that fits, or as much of the last as does. @param {Phrase[]} forms @param {number} room @param {number} type
- * @returns {Phrase} */
-export function fittingPhrase(forms, room, type) {
-  const cut = forms.at(-1)?.map(it => ({...it, text: fitText(it.text, type, room)}));
-  return forms.find(it => textWidth(wordsOf(it), type) <= room) ?? cut ?? [];
-}
-
-/** The children of a `text`. @param {Phrase} phrase @returns {Shape[]} */
-export const spanShapes = phrase =>
-  phrase.flatMap(({text, ink}, i) => {
-    const look = {fill: ink ? `var(--${ink})` : 'inherit'};
-    return /** @type {Shape[]} */ ([...(i ? [['tspan', {}, ' ']] : []), ['tspan', look, text]]);
-  });
 
 /** How much more fits into the same room in regular type than in semi-bold. */
 export const REGULAR = 1.07;

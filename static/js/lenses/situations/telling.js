@@ -42,9 +42,9 @@ export const withTopic = (topic, told) => ({...told, topic});
 /** A situation with which an operation has ended. @param {Told} told @returns {Told} */
 export const result = told => ({...told, isResult: true});
 
-/** Adds slots that show who is left of a quorum. @template {object} T @param {T} sentence
- * @param {string} label `beat.slots.LABEL` in later/stories.json @param {number} need @param {string[]} left
- * @param {string} [node] the one of those beside which they stand */
+/** Adds who is left of a quorum. The ring draws a band around a `majority`. @template {object} T @param {T} sentence
+ * @param {string} label which quorum @param {number} need @param {string[]} left
+ * @param {string} [node] the one of them that counts */
 export function withSlots(sentence, label, need, left, node = left[0]) {
   /** @type {[string, number][]} */ const names = [...new Set([node, ...left])].map(id => [id, 0]);
   return {...sentence, slots: {label: `beat.slots.${label}`, node, need, names}};

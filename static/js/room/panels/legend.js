@@ -1,83 +1,54 @@
-/** The grammar of the picture in little drawings, in the colours of the stage: [catalogue key, drawing]. */
+/** The help sheet's small drawings. They are made of the ring's own shapes, so they look as the stage does. */
 
-import {svg, html} from '../../../vendor/lit-html/lit-html.js';
+import {svg} from '../../core/dom.js';
+import {drawShapes} from '../../figure/board/shapes.js';
+import {cellShapes} from '../../figure/ring/cell.js';
+import {discShape, RIM_RADIUS} from '../../figure/ring/disc.js';
+import {arc, at, circle, cross, stroke} from '../../figure/ring/marks.js';
 
-/** @param {any} inside */
-const frame = inside =>
-  html`<svg viewBox="0 0 64 48" width="64" height="48" aria-hidden="true" class="p-drawing">${inside}</svg>`;
+/** @import {Shape} from '../../figure/board/shapes.js' */
+/** @import {Layout, Server, Shot, Sizes} from '../../figure/ring/types.js' */
+/** @import {Cell, Shelf} from '../../lenses/shared/shelf-types.js' */
 
-const disc = svg`<circle cx="32" cy="24" r="16" fill="var(--node)"></circle>`;
-const rim = (/** @type {string} */ dash, /** @type {number} */ width) => svg`<circle cx="32" cy="24" r="18" fill="none"
-  stroke="var(--ink)" stroke-width=${width} stroke-dasharray=${dash}></circle>`;
-const letter = svg`<text x="32" y="29" text-anchor="middle" class="p-drawing-letter">n1</text>`;
-/** A role's shape, where the stage has it. */
-const badge = (
-  /** @type {string} */ d,
-) => svg`<path d=${d} transform="translate(18 10) scale(0.7)" fill="var(--surface, var(--paper))"
-  stroke="var(--ink)" stroke-width="2.4"></path>`;
-const cell = (
-  /** @type {number} */ x,
-  /** @type {string} */ era,
-  /** @type {string} */ dash,
-) => svg`<rect x=${x} y="15" width="18" height="18"
-  rx="3" fill=${`var(--${era})`} stroke="var(--ink)" stroke-width="1.5" stroke-dasharray=${dash} fill-opacity=${dash ? 0.35 : 1}></rect>`;
-const pill = (/** @type {string} */ fill) =>
-  svg`<rect x="13" y="15" width="38" height="18" rx="9" fill=${fill} stroke="var(--append)" stroke-width="2"></rect>`;
-const phase = (/** @type {number} */ x, /** @type {string} */ colour) =>
-  svg`<path d=${`M${x} 16 h17 l5 8 l-5 8 h-17 l5 -8 Z`} fill=${`var(--${colour})`}></path>`;
-const route = svg`<line x1="6" y1="24" x2="58" y2="24" stroke="var(--append)" stroke-opacity="0.35"></line>`;
+const SIZES = /** @type {Sizes} */ ({cellHeight: 52, gap: 6, valueType: 30, labelType: 18, leastType: 18});
+const LAYOUT = /** @type {Layout} */ (/** @type {unknown} */ ({seats: {n1: {x: 0, y: 0, r: 40}}, sizes: SIZES}));
+const FIVE_VOTERS = /** @type {Shot} */ ({servers: Array(5).fill({})});
 
-/** @type {[string, any][]} */
-export const LEGEND = [
-  ['node', frame(svg`${disc}${letter}`)],
-  [
-    'leader',
-    frame(svg`${disc}${rim('', 3.5)}${letter}${badge('M-12 8 L-13.5 -7 L-6 -1.5 L0 -11 L6 -1.5 L13.5 -7 L12 8 Z')}`),
-  ],
-  ['candidate', frame(svg`${disc}${rim('5 4', 2.5)}${letter}`)],
-  [
-    'crashed',
-    frame(svg`<circle cx="32" cy="24" r="16" fill="var(--crashed)"></circle>
-    <path d="M26 18 L38 30 M38 18 L26 30" stroke="var(--ink)" stroke-width="2.5"></path>`),
-  ],
-  [
-    'paused',
-    frame(
-      svg`<g opacity="0.55">${disc}</g><path d="M28 17 V31 M36 17 V31" stroke="var(--ink)" stroke-width="3.5"></path>`,
-    ),
-  ],
-  [
-    'timer',
-    frame(svg`${disc}<circle cx="32" cy="24" r="12.5" fill="none" stroke="white" stroke-width="3" stroke-dasharray="50 80"
-    transform="rotate(-90 32 24)"></circle>`),
-  ],
-  [
-    'request',
-    frame(
-      svg`${route}${pill('var(--append)')}<text x="32" y="28" text-anchor="middle" class="p-drawing-tag">x=7</text>`,
-    ),
-  ],
-  [
-    'reply',
-    frame(svg`${route}${pill('var(--surface, var(--paper))')}
-    <path d="M27 24 l4 4 l7 -8" fill="none" stroke="var(--append)" stroke-width="2"></path>`),
-  ],
-  ['heartbeat', frame(svg`${route}<circle cx="36" cy="24" r="4.5" fill="var(--append)" opacity="0.5"></circle>`)],
-  [
-    'dropped',
-    frame(svg`${route}<circle cx="30" cy="24" r="8" fill="var(--append)" opacity="0.4"></circle>
-    <path d="M26 20 L34 28 M34 20 L26 28" stroke="var(--ink)" stroke-width="2"></path>`),
-  ],
-  ['board', frame(svg`${cell(3, 'era-1', '')}${cell(23, 'era-2', '')}${cell(43, 'era-2', '3 2')}`)],
-  [
-    'client',
-    frame(svg`<circle cx="32" cy="24" r="14" fill="var(--client)"></circle><text x="32" y="28.5" text-anchor="middle"
-    class="p-drawing-tag">c1</text>`),
-  ],
-  [
-    'partition',
-    frame(svg`<circle cx="14" cy="24" r="9" fill="var(--node)"></circle><circle cx="50" cy="24" r="9" fill="var(--node)"></circle>
-    <path d="M32 4 V44" stroke="var(--ink)" stroke-width="2.5" stroke-dasharray="5 4"></path>`),
-  ],
-  ['phases', frame(svg`${phase(1, 'good')}${phase(21, 'accent')}${phase(41, 'crashed')}`)],
-];
+/** @param {Server['status']} status @param {Partial<Shelf>} [shelf] */
+const server = (status, shelf = {}) =>
+  discShape(/** @type {Server} */ ({id: 'n1', status, shelf}), FIVE_VOTERS, LAYOUT);
+
+/** @param {Cell['look']} look */
+const entry = look => cellShapes({key: '1', text: 'x=8', look, tone: 'stake'}, 100, SIZES);
+
+/** @param {number} x */
+const smallDisc = x => at({x, y: 0}, [circle(20, 'solid tone-node')]);
+
+const way = stroke('M-70 0H70', 'muted', 3, {opacity: 0.5});
+
+/** By the key of their texts, `help.KEY` and `help.KEY.text`. @type {Record<string, Shape[]>} */
+const DRAWINGS = {
+  node: [server('up')],
+  leader: [at({x: 0, y: 14}, [server('up', {hasCrown: true})])],
+  candidate: [server('up', {votes: 2})],
+  timer: [server('up'), arc(RIM_RADIUS, 0.35, 1, 'node', 4)],
+  crashed: [server('crashed')],
+  paused: [server('paused')],
+  uncommitted: entry('dashed'),
+  committed: entry('solid'),
+  majority: [stroke('M-48 0H48', 'good', 62, {opacity: 0.2}), ...[-48, 0, 48].map(smallDisc)],
+  request: [way, circle(13, 'solid tone-muted')],
+  reply: [way, circle(10, 'outline tone-good', {'stroke-width': 5})],
+  dropped: [stroke('M-70 0H0', 'muted', 3, {opacity: 0.5}), cross(14, 'bad', 6)],
+  partition: [smallDisc(-48), smallDisc(48), stroke('M0-52V52', 'bad', 6, {'stroke-dasharray': '12 14'})],
+};
+
+/** @returns {[key: string, drawing: SVGElement][]} */
+export function legend() {
+  return Object.entries(DRAWINGS).map(([key, shapes]) => {
+    const size = {viewBox: '-84 -63 168 126', width: 64, height: 48};
+    const drawing = svg('svg', {class: 'ring-picture', ...size, 'aria-hidden': 'true'});
+    drawShapes(drawing, [['g', {class: 'server', 'data-status': key}, ...shapes]], false);
+    return [key, drawing];
+  });
+}

@@ -5,7 +5,7 @@ import {BASE} from '../../core/base.js';
 import {addDialog, openDialog} from '../../core/dialog.js';
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {serviceName} from '../../core/words.js';
-import {LEGEND} from '../panels/legend.js';
+import {legend} from '../panels/legend.js';
 import {discOf} from '../panels/messageitem.js';
 import {messageOf} from '../../core/reduce.js';
 
@@ -36,14 +36,15 @@ function sheet(ctx, close) {
   return html`<header><h2>${t('help.title')}</h2>
       <button class="button small" @click=${close} aria-label=${t('panels.close')}>✕</button></header>
     <p class="p-help-lead" id="help-lead">${t('help.lead')}</p>
-    ${document.getElementById('invitations') ? html`<p>${t('help.deeper')}</p>` : nothing}
     <p><button type="button" class="button small" aria-haspopup="dialog" @click=${() => ctx.dialogs.access()}>${t('actions.access')}</button></p>
-    ${otherPages(ctx)}${toNumbers(ctx)}
     <section aria-label=${t('help.picture')}><h3>${t('help.picture')}</h3>
-      <dl class="p-grammar">${LEGEND.map(
+      <dl class="p-grammar">${legend().map(
         ([key, drawing]) => html`<div><dt>${drawing}<b>${t(`help.${key}`)}</b> </dt>
         <dd>${t(`help.${key}.text`)}</dd></div>`,
-      )}</dl></section>
+      )}</dl>
+      <p>${t('help.board')}</p></section>
+    ${document.getElementById('invitations') ? html`<p>${t('help.deeper')}</p>` : nothing}
+    ${otherPages(ctx)}${toNumbers(ctx)}
     ${kinds(ctx)}
     <section aria-label=${t('help.keys')}><h3>${t('help.keys')}</h3>
       <dl class="p-keys">${ctx.actions

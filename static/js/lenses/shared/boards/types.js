@@ -84,7 +84,7 @@
  * @property {number} [leastEm] how narrow they get, in place of the usual width
  * @property {{after: string, text: string, state?: string}} [line] drawn behind the column with this key: what is committed
  *   `state` is what a node knows of a solid cell, if `text` says more than that
- * @property {boolean} [isBrief] of a close-up: heads are only discs, and equal titles of neighbouring columns are printed once
+ * @property {boolean} [isCloseUp] heads are only discs, and equal titles of neighbouring columns are printed once
  * @property {Note} [remark] under the rows
  * @property {{title: string, sources: string[], cells: Record<string, BoardCell>}} [digest] what a question depends on, by
  *   row. It gets a column when one of the columns that it comes from is folded
