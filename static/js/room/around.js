@@ -247,7 +247,7 @@ function sideChoices(root, ctx) {
   return new Later(ctx, load, () => ctx.showing.pair && ctx.layers.isFolded);
 }
 
-/** The row of controls: only a room's own page and a desk have it. @param {HTMLElement} root @param {Ctx} ctx */
+/** Mounts the row of controls. Only a room's own page and a teacher's desk have one. @param {HTMLElement} root @param {Ctx} ctx */
 function controlRow(root, ctx) {
   const load = () => import('./controls/row.js').then(m => m.mountRow(root, ctx), failAtStart);
   return new Later(ctx, load, () => true);
@@ -296,7 +296,7 @@ function turns(ctx) {
   return new Later(ctx, load, () => ctx.showing.isByTurns);
 }
 
-/** In the room of a scenario whose sentences direct the stage. @param {Ctx} ctx */
+/** In a scenario's room, mounts the view that directs the stage by the sentences' pointers. @param {Ctx} ctx */
 function scenarioPointers(ctx) {
   const load = () => import('./views/scenario-pointers.js').then(m => m.mountScenarioPointers(ctx));
   const isDirected = (/** @type {import('../core/wire.js').ScriptStep[]} */ script = []) =>

@@ -22,7 +22,8 @@ import './actions/common.js'; // several parts that follow the picture need it, 
 /** The ids of the elements that a room fills, beside its stage. */
 const SURROUNDINGS = ['topbar', 'panel', 'transport', 'spacetime'];
 
-/** The dense stage comes when a room first needs it. @type {import('../figure/stages.js').Kinds} */
+/** The stage classes that are loaded. That of *Details* is fetched when a room first needs it.
+ * @type {import('../figure/stages.js').Kinds} */
 const KINDS = {RingStage};
 
 /** @param {Page} page @param {I18n} i18n @param {AbortSignal} signal */

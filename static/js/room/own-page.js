@@ -1,4 +1,4 @@
-/** All that a room's own page needs after its first picture. As one script, it is an eighth smaller than its four parts. */
+/** Imports all that a room's own page needs after its first picture. Joined as one script, the four modules are an eighth smaller. */
 
 import '../figure/story/room-player.js';
 import './controls/row.js';

@@ -1,4 +1,4 @@
-/** A majority's band in words. */
+/** The words on a majority's band. */
 
 /** @import {I18n} from '../../types.js' */
 

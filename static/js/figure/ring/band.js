@@ -7,12 +7,13 @@ import {group, rectangle} from './marks.js';
 /** @import {Layout, Point, Seat} from './types.js' */
 
 const TURN = 2 * Math.PI;
-/** The band's margin around a member, and the room that an outsider keeps, in radii of a disc. */
+/** The band's margin around a member, and its distance from a server that is no member, in radii of a disc. */
 const MARGIN = 1.52;
-/** The angles by which an edge is tried, in radians. */
+/** The angles by which an edge is bent inwards, tried in this order, in radians. */
 const BENDS = shares(26).map(share => 0.12 + 1.3 * share);
 
-/** The points of an outsider that the band must leave out. @param {Seat} seat @returns {Point[]} */
+/** The corner points of a server that is not in the majority. The band must leave them outside.
+ * @param {Seat} seat @returns {Point[]} */
 function cornersOf(seat) {
   const {left, top, right, bottom} = seat.card;
   const around = shares(12).map(share => step(seat, MARGIN * seat.r, share * TURN));

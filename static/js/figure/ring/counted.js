@@ -1,13 +1,15 @@
-/** Who has answered in a story's count, and the majority that has decided it. */
+/** The servers that have answered so far in a story's quorum, and the majority that they form once they are enough. */
 
 /** @import {Ctx, View} from '../../types.js' */
 /** @import {Band, Narration} from '../story/types.js' */
-/** A count's slots, with those who have answered by now. @typedef {{label: string, node: string, need: number, names: string[]}} Filled */
+/** A quorum with one slot for each answer that it needs. `names` are the servers that have answered by now.
+ * @typedef {{label: string, node: string, need: number, names: string[]}} Filled */
 
-/** The slots that count towards a decision. Others show who is left. */
+/** The kinds of quorum that decide something. The other kinds only show which servers are left after a fault. */
 const DECIDING = /\.(votes|promises|acceptances|copies|synced|yes)$/;
 
-/** Those that have the leader's latest entry from a client. A leader with a seeded bug can count a copy that does not exist.
+/** The servers among `ids` that really have the leader's latest entry from this client. A leader with a seeded bug can count a copy
+ * that does not exist.
  * @param {string[]} ids @param {string} leader @param {string|undefined} client
  * @param {View} view @param {Ctx['lens']} lens */
 function holders(ids, leader, client, {nodes}, lens) {
@@ -18,7 +20,7 @@ function holders(ids, leader, client, {nodes}, lens) {
   return ids.filter(id => !serial || latestIn(id) >= serial || lens.compacted?.(stateOf(id)));
 }
 
-/** A narration's slots, with those who have answered by now.
+/** The quorum that a sentence counts, with the servers that have answered by `time`.
  * @param {Narration} narration @param {View|null|undefined} view @param {number} time @param {Ctx['lens']} lens @returns {Filled|null} */
 export function filledSlots({slots, client}, view, time, lens) {
   if (!slots) return null;

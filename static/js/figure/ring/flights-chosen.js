@@ -34,15 +34,15 @@ import {isOfWave, isRoutine} from '../story/waves.js';
  */
 /** @typedef {{member: Message, leaves: number, isTold: boolean}} Wave */
 
-/** Outside a story, a cross stays for this virtual time. */
+/** Outside a story, the cross of a lost message stays for this virtual time. */
 const CROSS_US = 25_000;
 /** A message that takes longer than this counts as delayed. */
 const DELAYED_US = 100_000;
-/** A flight that would be over in fewer wall ms is only a flicker. */
+/** A message whose flight would last fewer wall ms than this is not drawn, because it would only flicker. */
 const FLICKER_MS = 250;
-/** A message that has come this far unseen, under the sentence before, stays unseen. */
+/** A message that has flown this share of its way unseen, during the previous sentence, is not drawn for the rest. */
 const MOSTLY_OVER = 0.75;
-/** A frame looks back over no more events than this. */
+/** To find messages that have ended, at most this many past events are searched. */
 const MOST_EVENTS = 400;
 
 /** @param {Ctx} ctx @param {Shown} shown @returns {Timing} */
@@ -105,7 +105,8 @@ function isPassing({m, end, role, leaves}, {time, view}, {state, restsAt, parks,
   return m.arrives > restsAt ? parks : !isToTheDead && !isFlicker && share(m, leaves) < MOSTLY_OVER;
 }
 
-/** Those in flight, and those that have ended lately. @param {Ctx} ctx @param {Shown & {view: View}} shown @param {number} since
+/** The messages that are in flight, and those that were delivered or lost a moment ago.
+ * @param {Ctx} ctx @param {Shown & {view: View}} shown @param {number} since
  * @param {Wave[]} waves @param {number[]} lostIds @returns {{m: Message, end?: TraceEvent}[]} */
 function messagesOf({store, lens}, {view, seq}, since, waves, lostIds) {
   const told = waves.filter(({isTold}) => isTold).map(({member}) => member);
@@ -126,7 +127,8 @@ function sentAs(store, id) {
   return event?.kind === 'send' ? messageOf(event) : undefined;
 }
 
-/** The waves of the sentence on screen, of the beat that is played, and of the beat before, which may still be landing.
+/** The waves (see story/waves.js) to draw: that of the sentence on screen, that of the playing beat, and that of the previous beat,
+ * which may still be arriving.
  * @param {Ctx} ctx @param {number} told the message of the sentence on screen @returns {Wave[]} */
 function wavesOf(ctx, told) {
   const {playhead, store, lens} = ctx;
@@ -140,7 +142,8 @@ function wavesOf(ctx, told) {
   return [...ofBeats, ...waveOf(told, 0)];
 }
 
-/** The time at which the picture has rested before a beat. @param {Ctx} ctx @param {number} [index] */
+/** The virtual time at which the picture last stood still before a beat. The beat's messages are seen to leave then.
+ * @param {Ctx} ctx @param {number} [index] */
 function setsOutAt({playhead}, index) {
   const player = playhead?.directed ? playhead.player : null;
   const before = player?.state.beats[(index ?? player.index) - 1];
@@ -148,8 +151,8 @@ function setsOutAt({playhead}, index) {
   return ((player.pace() === 'wait' || player.state.isBack) && before.parksAt) || endOf(before);
 }
 
-/** One cross for each link, and one of several messages that say the same. While time stands for marks, heartbeats are shown only
- * where there is nothing else. @param {Ctx} ctx @param {Trip[]} trips @param {Timing} timing */
+/** Drops repeats: a link keeps one cross, and one of several messages that say the same. While the visitor has stopped time,
+ * heartbeats are kept only if there is no other message. @param {Ctx} ctx @param {Trip[]} trips @param {Timing} timing */
 function withoutRepeats(ctx, trips, {state}) {
   const hasNews = trips.some(({role, end}) => role !== 'routine' && !end);
   const kept = state === 'arranging' && hasNews ? trips.filter(({role}) => role !== 'routine') : trips;

@@ -1,5 +1,5 @@
-/** Flights that the browser's compositor moves, so that the page draws no frame for them. Each is told its way once, and again
- * only if time has gone otherwise than foreseen. */
+/** Moves flying messages with Web Animations, so that the page's script draws no frames for them. An animation is set up once, and
+ * again only if the shown time departs from what it assumed. */
 
 import {h, svg} from '../../core/dom.js';
 import {drawShapes} from '../board/shapes.js';
@@ -8,18 +8,19 @@ import {bodyShapes, poseOf, wakeShapes} from './flights-shapes.js';
 import {along} from './geometry.js';
 
 /** @import {Air, Flight} from './flights-placed.js' */
-/** From the shown `time` at the wall time `now`, so many µs pass in a wall ms, up to `until`.
+/** How the shown time advances: it is `time` at the wall time `now`, gains `flow` virtual µs in each wall ms, and stops at `until`.
  * @typedef {{time: number, now: number, flow: number, until: number}} Pace */
-/** An element, and its transform when the flight has come so far. @typedef {[HTMLElement, (at: number) => string]} Part */
+/** An element, and a function that gives its transform at each share of the flight's way.
+ * @typedef {[HTMLElement, (at: number) => string]} Part */
 
-/** A flight may be off by this share of its way. */
+/** An animation is set up again when it is off by more than this share of the way. */
 const SLACK = 0.03;
 /** The wall ms between two key frames, and the most key frames. */
 const STEP_MS = 40,
   MOST_STEPS = 40;
 /** The end of an animation makes the page draw a frame. So it lasts this much longer, and is removed before it ends. */
 const SPARE_MS = 400;
-/** A wake's window is this much larger than its route, in px. */
+/** A wake, the line behind a message, is clipped to a box that is this much larger than its route, in px. */
 const MARGIN = 3;
 const FLOATING = 'position: absolute; left: 0; top: 0;';
 
@@ -75,7 +76,7 @@ export class Motion {
   }
 }
 
-/** What cannot change while a flight keeps its elements. @param {Flight} flight */
+/** A string that changes whenever a flight needs new elements. @param {Flight} flight */
 export const signatureOf = ({way, look, tone, hasWake, stop, cargo, m}) =>
   JSON.stringify([way[0], way.at(-1), look, tone, hasWake, stop, cargo, m.from, m.arrives, m.held]);
 
@@ -99,7 +100,8 @@ function bodyTransform(flight) {
   };
 }
 
-/** The whole wake is drawn once, in a window that slides open along the route's longer side while the drawing slides back.
+/** The animated elements of a wake. The whole line is drawn once and then uncovered: its clipping box slides along the route, and
+ * the line slides back by as much.
  * @param {HTMLElement} layer @param {Flight} flight @param {Air} air @returns {Part[]} */
 function wakeParts(layer, flight, air) {
   const {route} = flight;

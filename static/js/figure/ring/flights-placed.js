@@ -1,4 +1,4 @@
-/** The messages of a frame with their ways on the picture. All is a pure function of the trace, the shot and the layout. */
+/** Computes where each message of a frame is drawn, as a pure function of the trace, the shot and the layout. */
 
 import {share} from '../../core/reduce.js';
 import {Moment} from '../../lenses/shared/boards/moment.js';
@@ -38,13 +38,13 @@ import {takenBoxes} from './taken.js';
 /** @typedef {{text: string, tone: Tone, size: number, box: Box}} Words */
 /** `taken` is what wakes pass behind. @typedef {{flights: Flight[], words?: Words, taken: Box[], timing: Timing, layout: Layout}} Air */
 
-/** The shares of a route at which a message that has never left is lost, and one whose receiver is down. */
+/** Where the cross of a lost message stands, as a share of its route: if it was lost as it left, and if its receiver is down. */
 const LOST_AT = 0.55,
   AT_THE_DOOR = 0.88;
 /** A message that may be touched parks between these shares of its route, where routes lie furthest apart. */
 const PARKS_FROM = 0.4,
   PARKS_TO = 0.6;
-/** A story rests just before the arrival with which its next sentence begins. From this share on, that looks like an arrival. */
+/** A story rests just before the arrival that its next sentence tells. A message that has come this far is drawn as arrived. */
 const ALL_BUT_THERE = 0.97;
 /** @type {Record<Trip['role'], Record<'request'|'reply', Flight['look']>>} */
 const LOOKS = {
@@ -63,7 +63,7 @@ export function airOf(ctx, shown, shot, layout, hovered = 0) {
   const cargoOf = cargoFinder(ctx, view, shown.time, shot, layout);
   const hasLosses = trips.some(({role, end}) => role === 'told' && end?.kind === 'drop');
   const isStill = timing.state !== 'flying' || Boolean(ctx.playhead?.reduced());
-  // The sentence's own messages are the first to get an entry and a place.
+  // The sentence's own messages come first, so that they are preferred for carrying an entry and for a free place.
   const ranked = [...trips].sort((a, b) => Number(b.role === 'told') - Number(a.role === 'told'));
   const all = ranked.flatMap(trip => {
     const flight = flightOf(ctx, trip, view, layout, cargoOf(trip));
@@ -71,7 +71,7 @@ export function airOf(ctx, shown, shot, layout, hovered = 0) {
     const hasWake = trip.role === 'told' && (!flight.cargo || (!layout.isLined && (hasLosses || trip.isDelayed)));
     return [{...flight, ...progressOf(flight, trip, shown.time, timing), hasWake, isChosen: flight.id === chosen}];
   });
-  // Reduced motion shows only endings.
+  // With reduced motion, or while time stands, no message is drawn in flight.
   const seen = all.filter(({state}) => !isStill || state !== 'flying');
   const taken = takenBoxes(shot, layout);
   const flights = atFreePlaces(seen, taken, layout);
@@ -88,7 +88,8 @@ export function airOf(ctx, shown, shot, layout, hovered = 0) {
   };
 }
 
-/** Only the first message that brings a server an entry is drawn as that entry.
+/** Returns a function that gives the cell which a message carries. Of several messages that bring a server the same entry, only the
+ * first is drawn as that entry.
  * @param {Ctx} ctx @param {View} view @param {number} time @param {Shot} shot @param {Layout} layout
  * @returns {(trip: Trip) => Flight['cargo']} */
 function cargoFinder({lens, i18n, store}, view, time, shot, {seats, sizes}) {
@@ -150,7 +151,8 @@ function progressOf(flight, {m, end}, time, timing) {
   return {at, state: isFlying && !isHalted ? 'flying' : 'parked'};
 }
 
-/** An entry rises from its cell, passes over both discs, and drops into the receiver's cell. Lined up, it keeps to its column.
+/** The path of a carried entry: it rises from its cell, passes over both discs, and drops into the receiver's cell. In the lined-up
+ * picture it stays in its column.
  * @param {Message} m @param {string} key @param {Point[]} route @param {Layout} layout @returns {Pick<Flight, 'way'|'onRoute'>} */
 function wayOfEntry({src, dst}, key, route, {seats, sizes, isLined}) {
   const [from, to] = [src, dst].map(id => seats[id]?.cells[key]);
@@ -168,7 +170,8 @@ function wayOfEntry({src, dst}, key, route, {seats, sizes, isLined}) {
   return {way, onRoute: [shareNear(way, [route[0]]).at, shareNear(way, route.slice(-1)).at + 1e-6]};
 }
 
-/** Where a way comes nearest to some points, and how near. @param {Point[]} way @param {Point[]} others */
+/** The share of `way` at which it comes nearest to any of the points `others`, and the distance there.
+ * @param {Point[]} way @param {Point[]} others */
 function shareNear(way, others) {
   let [length, best] = [0, {far: 0, gap: Infinity}];
   way.forEach((point, i) => {
@@ -179,7 +182,7 @@ function shareNear(way, others) {
   return {at: best.far / length, gap: best.gap};
 }
 
-/** The share of a route at which it first meets a wall. One that misses all walls ends midway.
+/** The share of a route at which it first meets a partition's wall. A route that meets none ends midway.
  * @param {Point[]} route @param {Point[][]} walls */
 function wallOn(route, walls) {
   /** @type {(a: Point, b: Point, c: Point) => number} */

@@ -6,14 +6,15 @@ import {mix, overlaps, shares} from './geometry.js';
 /** @import {Flight} from './flights-placed.js' */
 /** @import {Box, Layout} from './types.js' */
 
-/** A route has this many steps at which a message can stand. */
+/** A route is divided into this many steps when a free place for a message is sought. */
 const STEPS = 30;
-/** A touch at the very end of a route would hit the server there. This is a share of the route. */
+/** The share of a route at each end where no message parks, because a touch there would hit the server. */
 const END_MARGIN = 0.1;
-/** How far below its route a dot may stand, in radii of a disc. */
+/** The vertical offsets from its route at which a dot is tried, in radii of a disc. */
 const SHIFTS = [0, 0.6, -0.6, 1.2, -1.2, 1.8];
 
-/** A flight at its own place if that is on its route, and then at the others, the nearest first. @param {Flight} flight */
+/** Yields a flight at each place where it could stand: its present one, and then the others on its route, the nearest first.
+ * @param {Flight} flight */
 function* placesOf(flight) {
   const {at, stop, onRoute} = flight;
   const [from, to] = [END_MARGIN, 1 - END_MARGIN].map(share => mix(...onRoute, share));
@@ -22,7 +23,7 @@ function* placesOf(flight) {
   for (const other of others.sort((a, b) => Math.abs(a - at) - Math.abs(b - at))) yield {...flight, at: other};
 }
 
-/** An entry that has no room is drawn as any other message. @param {Flight} flight @returns {Flight} */
+/** The same flight as a plain dot, for an entry that has no room. @param {Flight} flight @returns {Flight} */
 function asDot(flight) {
   if (!flight.cargo) return flight;
   return {
@@ -35,7 +36,7 @@ function asDot(flight) {
   };
 }
 
-/** The forms in which a flight may stand, the best first. The last ones stand beside the route.
+/** Yields the forms in which a flight could stand, the best first: as an entry, as a dot on its route, and as a dot beside it.
  * @param {Flight} flight @param {Layout} layout */
 function* formsOf(flight, {sizes}) {
   if (flight.cargo) yield flight;
@@ -53,7 +54,8 @@ function clearOf(flight, boxes, layout) {
   return undefined;
 }
 
-/** On a crowded route, dots may touch each other. @param {Flight} flight @param {Box[]} taken @param {Box[]} others the boxes
+/** The flight, moved to a place where it covers nothing. On a crowded route, dots may touch each other.
+ * @param {Flight} flight @param {Box[]} taken @param {Box[]} others the boxes
  * of other messages @param {Layout} layout */
 function atFreePlace(flight, taken, others, layout) {
   for (const form of formsOf(flight, layout)) {
@@ -64,7 +66,7 @@ function atFreePlace(flight, taken, others, layout) {
   return asDot(flight);
 }
 
-/** Crosses take their places first, since they stand at a wall.
+/** Moves all standing flights to free places. Crosses choose first, because they belong at a wall.
  * @param {Flight[]} flights @param {Box[]} taken @param {Layout} layout @returns {Flight[]} */
 export function atFreePlaces(flights, taken, layout) {
   const crossed = flights.map(it => (it.state === 'lost' ? atFreePlace(it, taken, [], layout) : it));

@@ -29,7 +29,8 @@ function directionAt(way, at) {
   return (Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI;
 }
 
-/** Its dot or its entry, around the origin and flying to the right. @param {Flight} flight @param {Layout} layout @returns {Shape[]} */
+/** A flight's dot or entry, drawn around the origin as if it flew to the right.
+ * @param {Flight} flight @param {Layout} layout @returns {Shape[]} */
 export function bodyShapes(flight, layout) {
   const {cargo, look, tone, state} = flight;
   if (cargo) {
@@ -109,7 +110,8 @@ export function wakeShapes(flight, at, {layout, taken}) {
   return [['g', look, ['path', {...LINE, d, 'stroke-width': width}], ...arrow]];
 }
 
-/** A parked message shows where it is going. @param {Flight} flight @param {Air} air @returns {Shape} */
+/** The dotted rest of a parked message's route, which shows where it is going.
+ * @param {Flight} flight @param {Air} air @returns {Shape} */
 function restOfWay(flight, {taken}) {
   const {route, at, stop, fate} = flight;
   const from = flight.hasWake ? headOf(flight, at) : 0;
@@ -118,7 +120,8 @@ function restOfWay(flight, {taken}) {
   return ['g', {...colourOf('muted'), opacity: 0.8}, line, ...(to < 1 ? [] : [arrowShape(route, 1.6)])];
 }
 
-/** A mark is only a plan, so the message stays in sight under it. @param {Flight} flight @param {Layout} layout @returns {Shape[]} */
+/** The mark on a message that the visitor has chosen to lose or delay. Nothing has happened yet, so the message stays visible.
+ * @param {Flight} flight @param {Layout} layout @returns {Shape[]} */
 function markShapes(flight, layout) {
   const {fate, isChosen, cargo} = flight;
   const {left, top, right, bottom} = boxOf(flight, layout);
@@ -156,7 +159,8 @@ function endShapes(flight, layout) {
   return [['g', body, ...bodyShapes(flight, layout)], ...markShapes(flight, layout)];
 }
 
-/** A frame: lines, then words, then dots and entries. @param {Air} air @param {Flight[]} [flights] those that are drawn @returns {Shape[]} */
+/** The shapes of all messages in a frame, from the bottom up: lines, words, and then dots and entries.
+ * @param {Air} air @param {Flight[]} [flights] those that are drawn @returns {Shape[]} */
 export function airShapes(air, flights = air.flights) {
   /** @type {(flight: Flight, name: string, shapes: Shape[]) => Shape[]} */
   const group = ({id, state, look}, name, shapes) =>

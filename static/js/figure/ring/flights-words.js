@@ -1,4 +1,4 @@
-/** The words of the one message that has any, and their place. */
+/** At most one message of a frame is labelled. This file chooses it, and places its label. */
 
 import {requestOf, rulesBehind} from '../stage/effects.js';
 import {boxOf, reachedAt} from './flights-way.js';
@@ -11,10 +11,11 @@ import {widthOf} from './text.js';
 /** @import {Air, Flight, Words} from './flights-placed.js' */
 /** @import {Box} from './types.js' */
 
-/** The shares of a route at which words are tried. */
+/** The shares of a route at which a label is tried, in this order. */
 const WORD_PLACES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.14, 0.86];
 
-/** The one flight that has words. An entry speaks for itself. @param {Flight[]} flights @param {number} worded @param {Timing} timing */
+/** The one flight that gets a label. An entry needs none, because it shows its value.
+ * @param {Flight[]} flights @param {number} worded @param {Timing} timing */
 export function speakerOf(flights, worded, {state}) {
   const chosen = state === 'flying' ? undefined : flights.find(({isChosen}) => isChosen);
   const told = flights.find(({id, cargo}) => id === worded && !cargo);
@@ -27,14 +28,15 @@ export function speakerOf(flights, worded, {state}) {
   );
 }
 
-/** Words take the first place on their route, or beside it, at which they touch nothing. Where there is none, they are left out.
+/** The label of a flight, at the first place on or beside its route where it covers nothing. Without such a place there is no
+ * label.
  * @param {Ctx} ctx @param {Flight} speaker @param {Flight[]} flights @param {Box[]} taken @param {Pick<Air, 'timing'|'layout'>} air
  * @returns {Words|undefined} */
 export function wordsOf(ctx, speaker, flights, taken, {timing, layout}) {
   const text = speaker.m.held && speaker.cargo ? ctx.i18n.t('flight.held') : pillOf(ctx, speaker);
   const size = layout.sizes.roleType + (layout.geometry === 'phone' ? 0 : 2);
   const [width, height] = [widthOf(text, size) + 0.6 * size, 1.35 * size];
-  // They keep clear of where the others will stand, so that they need not move when the picture rests.
+  // The label avoids the places where the other messages will stop, so that it need not move when the picture rests.
   const standing = flights.flatMap(it => {
     const at = it.state === 'flying' ? reachedAt(it, timing.restsAt) : it.at;
     return at < 1 && it.tone !== 'node' ? [boxOf(it, layout, at)] : [];

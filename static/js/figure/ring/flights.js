@@ -1,4 +1,4 @@
-/** The messages over the picture. What stands still is drawn in its SVG, and what flies is moved by the browser. */
+/** Draws the messages over the picture. Standing ones are shapes in its SVG, and flying ones are animated by the browser. */
 
 import {h, svg as svgElement} from '../../core/dom.js';
 import {drawShapes} from '../board/shapes.js';
@@ -14,7 +14,7 @@ import {along, clamp, distance} from './geometry.js';
 
 const SLIDE_MS = 400,
   LONGEST_SLIDE_MS = 1500;
-/** Nobody sees a message jump by less. */
+/** A message that changes its place by less than this is moved without an animation. */
 const SMALL_JUMP_PX = 6;
 
 /** The flights of a frame as shapes, without a document. @param {Ctx} ctx @param {Shown} shown @param {Shot} shot @param {Layout} layout */
@@ -82,7 +82,7 @@ export class Flights {
     }
   }
 
-  /** The same frame for a file, with what flies where it was last drawn. */
+  /** The messages as plain shapes, for an exported picture. Flying ones are where they were last drawn. */
   shapes() {
     return this.air ? airShapes(this.air) : [];
   }
@@ -97,7 +97,8 @@ export class Flights {
     return this.open.map(flight => ({id: flight.id, m: flight.m, ...along(flight.way, flight.at)}));
   }
 
-  /** What flies has gone on since it was drawn. @returns {Flight[]} */
+  /** The flights that are still in the network, at their present places. The browser has moved them since they were drawn.
+   * @returns {Flight[]} */
   get open() {
     const {foreseen} = this.ctx.playhead;
     return (this.air?.flights ?? [])

@@ -1,4 +1,4 @@
-/** The three geometries of the picture, and the one that suits a given room. */
+/** The picture's three sets of sizes (laptop, desk and phone), and the choice of one for the available width and height. */
 
 /** @import {Box, Layout, Sizes} from './types.js' */
 
@@ -82,7 +82,7 @@ function scaleIn(geometry, width, height) {
   return Math.min(width / geometry.width, height / geometry.height, mostType / geometry.sizes.valueType);
 }
 
-/** A geometry in a room. `frame` is the part of the room that it uses.
+/** A geometry, scaled to the available area. `frame` is the part of that area which it uses.
  * @typedef {Pick<Geometry, 'name'|'radii'|'sizes'|'angles'> & {frame: Box, hub: {x: number, y: number}, scale: number,
  *   drops: Record<number, number>}} Fitted */
 
@@ -110,7 +110,7 @@ export function ringGeometry(width, height) {
   };
 }
 
-/** Rows take the geometry of their width, and get smaller only as far as their height demands.
+/** The geometry of the lined-up picture. Its width chooses it, and it shrinks only as far as the rows need to fit the height.
  * @param {number} width @param {number} height @param {number} rows */
 export function rowsGeometry(width, height, rows) {
   const best = GEOMETRIES.find(it => width >= 0.85 * it.width) ?? GEOMETRIES[GEOMETRIES.length - 1];

@@ -26,7 +26,7 @@ export const centroid = points => ({
   y: points.reduce((sum, {y}) => sum + y, 0) / points.length,
 });
 
-/** Evenly spaced shares from 0 to 1, both included. @param {number} segments */
+/** `segments + 1` evenly spaced numbers from 0 to 1, both included. @param {number} segments */
 export const shares = segments => Array.from({length: segments + 1}, (_, i) => i / segments);
 
 /** @param {Point[]} controls @param {number} share @returns {Point} */
@@ -97,7 +97,7 @@ export function isInside({x, y}, outline) {
   return crossings.length % 2 === 1;
 }
 
-/** From a box to another, or 0 if they overlap. @param {Box} a @param {Box} b */
+/** The distance between two boxes, or 0 if they overlap. @param {Box} a @param {Box} b */
 export const gapBetween = (a, b) =>
   Math.hypot(Math.max(0, a.left - b.right, b.left - a.right), Math.max(0, a.top - b.bottom, b.top - a.bottom));
 

@@ -13,7 +13,8 @@ import {BOLD, LINE_EM, SEMIBOLD, textShape, widthOf} from './text.js';
 /** @import {Label, Placed} from './placing.js' */
 /** @import {Box, Layout, Majority, Shot} from './types.js' */
 
-/** Inside the band and near its middle, or else anywhere near. @param {Majority} majority @param {number} width
+/** Yields places for the band's label: inside the band near its middle, and then anywhere nearby.
+ * @param {Majority} majority @param {number} width
  * @param {number} height @param {Layout} layout */
 function* placesInBand({members}, width, height, layout) {
   const outline = bandOutline(members, layout);
@@ -54,7 +55,8 @@ function majorityLabel(majority, layout) {
   return {...label, width, height, shapes, places};
 }
 
-/** A coin that is in no account lies between the two accounts. @param {Shot} shot @param {Layout} layout @returns {Label[]} */
+/** The label for money that is in neither account, or in both. It stands between the two accounts.
+ * @param {Shot} shot @param {Layout} layout @returns {Label[]} */
 function imbalanceLabels({shelves, servers}, {seats, sizes, hub}) {
   if (!shelves.imbalance) return [];
   const {text} = shelves.imbalance;
@@ -93,7 +95,8 @@ function waitLabels({shelves}, layout) {
   });
 }
 
-/** Discs with their rims and crowns, shelves, and faces. @param {Shot} shot @param {Layout} layout @returns {Box[]} */
+/** The boxes that no label may cover: discs with their rims and crowns, shelves, and clients' faces.
+ * @param {Shot} shot @param {Layout} layout @returns {Box[]} */
 function fixedBoxes({servers}, {seats, clients}) {
   const ofServers = servers.flatMap(({id, shelf}) => {
     const {x, y, r, card} = seats[id];
@@ -103,14 +106,16 @@ function fixedBoxes({servers}, {seats, clients}) {
   return [...ofServers, ...Object.values(clients).map(face => boxAround(face, 2 * face.r))];
 }
 
-/** A label may touch a fallen crown, but no message does. @param {Shot} shot @param {Layout} layout @returns {Box[]} */
+/** The boxes of crashed leaders' fallen crowns. A label may touch one, but messages avoid it.
+ * @param {Shot} shot @param {Layout} layout @returns {Box[]} */
 const fallenCrownBoxes = ({servers}, {seats}) =>
   servers
     .filter(it => it.hasFallenCrown)
     .map(({id}) => seats[id])
     .map(({x, y, r}) => boxAround({x: x - r, y: y - r}, r));
 
-/** Walls pass behind the labels that belong to one place. The others keep clear of them. @param {Shot} shot @param {Layout} layout */
+/** Places all labels. A label with a fixed place may interrupt a wall, and the others avoid walls.
+ * @param {Shot} shot @param {Layout} layout */
 function findLabels(shot, layout) {
   const {servers, clients, majority} = shot;
   const fixed = fixedBoxes(shot, layout);
@@ -142,7 +147,8 @@ function findLabels(shot, layout) {
   return {shot, placed, taken: [...fixed, ...fallenCrownBoxes(shot, layout), ...placed.map(({box}) => box)]};
 }
 
-/** The drawing and the messages both ask for the labels of a frame. @type {WeakMap<Layout, ReturnType<typeof findLabels>>} */
+/** A cache of each frame's labels, because both the drawing and the messages ask for them.
+ * @type {WeakMap<Layout, ReturnType<typeof findLabels>>} */
 const known = new WeakMap();
 
 /** @param {Shot} shot @param {Layout} layout @returns {{placed: Placed[], taken: Box[]}} `taken` also has discs, shelves and faces */

@@ -1,4 +1,4 @@
-/** From a shot and the room that it has to the places of everything. */
+/** Computes the place of everything in a shot, for a given width and height. */
 
 import {ringGeometry} from './geometries.js';
 import {rowsLayout} from './rows.js';

@@ -22,10 +22,10 @@ import {timerShapes} from './timers.js';
 /** While time runs, the timers' rims are drawn this often. */
 const RIM_INTERVAL_MS = 100;
 
-/** As long as ring.css lets the servers slide, and a little more. */
+/** The duration of the servers' slide in ring.css, and a little more. */
 const LINE_UP_MS = 1000;
 
-/** While the servers line up or return, what cannot slide with them waits until they are there.
+/** While the servers slide into rows or back, hides what cannot slide with them, and fades it in afterwards.
  * @param {Element} svg @param {Set<Element>} sliding the cells and labels that were there before */
 function showAfterSlide(svg, sliding) {
   for (const el of svg.querySelectorAll('.cell, [data-label], .glow, .lines, .ruling, .flights')) {
@@ -37,14 +37,15 @@ function showAfterSlide(svg, sliding) {
 /** Whether nothing but time has gone on. @param {Changed} changed */
 const isOnlyTime = changed => Object.keys(changed).every(what => ['time', 'seq', 'events'].includes(what));
 
-/** Timers run all the time, so of them only their presence counts. @param {Shot} shot */
+/** A string that changes when a shot must be drawn again. Timers are drawn separately, so only their presence counts.
+ * @param {Shot} shot */
 const fingerprint = shot => JSON.stringify(shot, (key, value) => (key === 'timer' ? value !== null : value));
 
 export class RingStage {
   /** @param {HTMLElement} holder @param {Ctx} ctx */
   constructor(holder, ctx) {
     this.ctx = ctx;
-    /** The part of the holder that the sentence leaves free. @type {HTMLElement} */
+    /** The element of the picture. It fills the holder, except for the sentence's room. @type {HTMLElement} */
     this.root = holder.appendChild(h('div', {class: 'ring-stage'}));
     /** @type {SVGSVGElement} */ this.svg = svg('svg', {class: 'stage-svg ring-picture', role: 'group'}, this.root);
     this.layers = {
@@ -129,7 +130,7 @@ export class RingStage {
     );
   }
 
-  /** A screen reader would repeat the focused server at every change, so its words stay while time runs.
+  /** Keeps the focused server's label unchanged while time runs, because a screen reader would repeat it at every change.
    * @param {Shot} shot @param {Shown} shown @returns {Shot} */
   withSteadyFocus(shot, {playing}) {
     const id =

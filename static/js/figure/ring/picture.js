@@ -46,7 +46,8 @@ function cutLink([from, to], layout) {
   return [group({key: `${from} ${to}`, class: 'cut-link'}, [line, end])];
 }
 
-/** A client that stands over the shelf at which it waits queues straight down to it. @param {string} from @param {string} to
+/** The dotted line from somebody who waits to the server that they wait for. From a client just above that server's shelf, it goes
+ * straight down. @param {string} from @param {string} to
  * @param {Layout} layout @returns {Point[]} */
 function waitingLine(from, to, layout) {
   const [client, card] = [layout.clients[from], layout.seats[to]?.card];

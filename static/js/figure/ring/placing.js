@@ -31,7 +31,7 @@ export function* around(point, pitch, circles) {
     for (const share of shares(6 * i).slice(1)) yield step(point, i * pitch, (share + 0.25) * 2 * Math.PI);
 }
 
-/** Places beside a disc, inside the ring. A crowded ring has no others.
+/** Yields places for a label beside a disc, on the inside of the ring. In a crowded ring these are the only free ones.
  * @param {Seat} seat @param {number} width @param {number} height @param {Layout} layout @returns {Point[]} */
 export function insideRing({x, y, r}, width, height, {hub, isLined}) {
   const inwards = Math.sign(hub.x - x) || -1;

@@ -1,4 +1,5 @@
-/** Reads from a page's context what a shot is made from: where the story stands, and what is marked or on its way. */
+/** Collects the inputs of a shot from a page's context: the story's position, the visitor's marks, and commands that the room has
+ * yet to confirm. */
 
 import {isJustBroken, lawsOnStage} from '../../core/laws.js';
 import {markOf, pendingNetwork, withPendingCrashes} from '../../core/pending.js';
@@ -10,7 +11,7 @@ import {pictureIn} from '../choice.js';
 /** @import {Narration} from '../story/types.js' */
 /** @import {Position, Scene} from './shot.js' */
 
-/** A view is asked for many times, and computing one replays events. @type {WeakMap<object, View>} */
+/** A cache of views, because every frame asks for them, and computing one replays events. @type {WeakMap<object, View>} */
 const viewsBefore = new WeakMap();
 /** @type {WeakMap<object, View>} */
 const viewsAfter = new WeakMap();
@@ -22,7 +23,8 @@ function viewAtTime(known, key, store, time) {
   return view;
 }
 
-/** The story's sentences up to the present one. A still has only that one. @param {Ctx} ctx @param {Narration} present */
+/** The story's sentences up to the present one. A still picture has no story, and gets only the present one.
+ * @param {Ctx} ctx @param {Narration} present */
 function narrationsUpTo({playhead, lens}, present) {
   const {beats = [], index = 0} = playhead.player?.state ?? {};
   const all = beats.slice(0, index + 1).flatMap(({narrations}) => narrations?.[lens.service] ?? []);
@@ -48,7 +50,7 @@ function positionInStory(ctx, view, narration) {
   };
 }
 
-/** Whether an action has been made, and its story's first sentence is still to come. Only that says what is at stake.
+/** Whether the visitor has acted, and the story's first sentence is still to come. Until it does, the entry at stake is unknown.
  * @param {Ctx} ctx */
 const isStoryComing = ({playhead: {player, roomPlayer}}) =>
   Boolean(roomPlayer?.isPreparing || (player?.beat && player.index === 0 && !player.isFinished));
@@ -61,7 +63,7 @@ function positionOf(ctx, view) {
   return {told: [], named: {}, opening, ending: null, subject: [], cells: []};
 }
 
-/** A scenario or a lesson is one story, so a law that it has broken stays broken. It may be a question's answer.
+/** Whether the picture shows a broken law. In a scenario or lesson it stays shown, except during a question that it might answer.
  * @param {Ctx} ctx @param {View} view */
 function hasBrokenLaw(ctx, view) {
   const {store, lens, beat} = ctx;
@@ -70,7 +72,8 @@ function hasBrokenLaw(ctx, view) {
   return !lens.hidesLaws && broken.some(([, seq]) => (beat ? !beat.isAsked : isJustBroken(store, seq, view)));
 }
 
-/** What a click on a server does, where that is the server's name for a screen reader. @param {Ctx} ctx @param {View} view @param {string} id */
+/** A server's name for a screen reader. Where a click is a move of a challenge, the name says so: “Crash n1”.
+ * @param {Ctx} ctx @param {View} view @param {string} id */
 function nameOf({story, actions, i18n}, view, id) {
   const isSwitch = story?.hasMoves && actions?.enabled('node.click', id) === true;
   const key = view.nodes[id].status === 'crashed' ? 'stage.node.restart' : 'stage.node.crash';

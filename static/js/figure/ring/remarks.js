@@ -12,7 +12,7 @@ import {BOLD, fitted, LINE_EM, REGULAR, SEMIBOLD, textShape, widthOf} from './te
 /** @import {Cell, Coin} from '../../lenses/shared/shelf-types.js' */
 /** @import {Label} from './placing.js' */
 /** @import {Layout, Point, Seat, Server, Shot, Sizes} from './types.js' */
-/** A label without its places. @typedef {Pick<Label, 'kind'|'width'|'height'|'shapes'|'tone'>} Remark */
+/** A label before its candidate places are known. @typedef {Pick<Label, 'kind'|'width'|'height'|'shapes'|'tone'>} Remark */
 
 const ORIGIN = {x: 0, y: 0};
 
@@ -56,8 +56,8 @@ function discardedRemark({text, tone, why}, cellWidth, {sizes, isLined}) {
   return {kind: 'discarded', width, height: isLined ? LINE_EM * size : cellHeight + 2 * sizes.gap, shapes};
 }
 
-/** Under a cell, under what stands there, beside that, or anywhere else at its server. A remark that would be nearer to another
- * server is left out, because it would be read as that one's.
+/** Yields places for a remark: under its cell, further down, beside that, and then elsewhere at its server. A place that is nearer
+ * to another server is left out, because the remark would be read as that one's.
  * @param {Remark} remark @param {number} x @param {Seat} seat @param {Layout} layout */
 function* placesUnder({width, height, tone}, x, seat, layout) {
   const {seats, sizes, isLined} = layout;
@@ -82,7 +82,7 @@ function* placesUnder({width, height, tone}, x, seat, layout) {
   yield* insideRing(seat, width, height, layout);
 }
 
-/** The remarks that a story needs.
+/** The labels for the verdict, the notes and the discarded entries of one shelf.
  * @param {Server} server @param {Shot} shot @param {Layout} layout @returns {Label[]} */
 export function remarkLabels({id, shelf}, {shelves}, layout) {
   const {seats, sizes, isLined} = layout;
@@ -102,7 +102,8 @@ export function remarkLabels({id, shelf}, {shelves}, layout) {
   });
 }
 
-/** The feet stand under their cells, or nowhere. @param {Server} server @param {Layout} layout @returns {Label[]} */
+/** The small labels under cells, such as “term 2”. One that has no room there is left out.
+ * @param {Server} server @param {Layout} layout @returns {Label[]} */
 export function footLabels({id, shelf, status}, {seats, sizes, isLined}) {
   const type = {size: sizes.labelType, tone: status === 'crashed' ? 'crashed' : 'muted', weight: REGULAR};
   return drawnCells(shelf, seats[id], isLined).flatMap(({key, foot}) => {
@@ -125,7 +126,8 @@ function coinShapes(look, r) {
 /** The radius of a coin. @param {Sizes} sizes */
 export const coinRadius = sizes => 0.37 * sizes.cellHeight;
 
-/** Coins stand under the shelf, or after the role. Many of them overlap. @param {Server} server @param {Layout} layout @returns {Label[]} */
+/** An account's coins, under the shelf or after the role. If they are many, they overlap.
+ * @param {Server} server @param {Layout} layout @returns {Label[]} */
 export function coinLabels({id, shelf: {coins}}, layout) {
   if (!coins?.length) return [];
   const {seats, sizes, isLined} = layout;

@@ -20,7 +20,7 @@ import {
 /** @import {Label} from './placing.js' */
 /** @import {Client, Layout, Point, Seat, Server, Sizes} from './types.js' */
 
-/** The places of a label on a role's line: at its anchor, and then further from the disc and the ring.
+/** Yields places for a role's label: at its anchor, and then further from the disc and the ring.
  * @param {Seat} seat @param {number} width @param {number} lift @param {Layout} layout @returns {Point[]} */
 function rolePlaces({role}, width, lift, {hub, sizes}) {
   const x = role.x + {start: width / 2, middle: 0, end: -width / 2}[role.anchor];
@@ -124,7 +124,8 @@ function flagLabels({id, shelf: {flag}}, layout) {
   return [label, dropped];
 }
 
-/** A flag takes the place of the role, unless its server is down. @param {Server} server @param {Layout} layout @returns {Label[]} */
+/** A server's role label. A running proposer has its flag there instead.
+ * @param {Server} server @param {Layout} layout @returns {Label[]} */
 export function roleLabels(server, layout) {
   if (server.shelf.flag && server.status === 'up') return flagLabels(server, layout);
   return server.shelf.role.length ? [roleLabel(server, layout)] : [];

@@ -7,7 +7,8 @@ import {between, curve, distance, mix, part} from './geometry.js';
 /** A route keeps this far from the discs at its ends, in radii of a disc. */
 const CLEARANCE = 0.3;
 
-/** On a phone, routes use the corridor between the shelves. @param {Seat} own @param {Seat} other @param {Layout} layout @returns {Point} */
+/** A route's control point on a phone, where routes pass through the corridor between the shelves.
+ * @param {Seat} own @param {Seat} other @param {Layout} layout @returns {Point} */
 function corridorHandle(own, other, {hub, seats, sizes}) {
   const [top] = Object.values(seats);
   const isFan = [own, other].includes(top) && Math.max(own.y, other.y) < hub.y;
@@ -28,7 +29,7 @@ function handleOf(own, other, layout) {
   return between(between(own, other, 1 / 3), between(own, hub, 0.55), isPhone ? 0.2 : 0.62);
 }
 
-/** The control points of a route from a client, which passes under its words. @param {Point} client @param {Seat} server
+/** The control points of a route from a client. The route passes under the client's label. @param {Point} client @param {Seat} server
  * @param {Layout} layout @returns {Point[]} */
 function fromClient(client, server, {hub, seats, sizes, isLined, geometry}) {
   const [top] = Object.values(seats);
@@ -53,7 +54,7 @@ function controlsOf(layout, from, to) {
 /** @type {WeakMap<Layout, Map<string, Point[]>>} */
 const known = new WeakMap();
 
-/** From rim to rim. It is empty if an end is not drawn, or if both are the same.
+/** The polyline between the rims of two discs. It is empty if one of them is not drawn, or if both are the same.
  * @param {Layout} layout @param {string} from @param {string} to @returns {Point[]} */
 export function routeOf(layout, from, to) {
   const routes = known.get(layout) ?? new Map();

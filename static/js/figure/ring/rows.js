@@ -26,7 +26,8 @@ function visibleRange(shelf, room, sizes) {
   return {from, to: from + count};
 }
 
-/** Where the cells begin and end. @param {Shot} shot @param {number} width @param {Sizes} sizes @param {boolean} isPhone
+/** The horizontal extent of the cells in the rows.
+ * @param {Shot} shot @param {number} width @param {Sizes} sizes @param {boolean} isPhone
  * @param {boolean} hasRolesBeside whether room is kept at the end of the rows */
 function columnsOf({servers}, width, sizes, isPhone, hasRolesBeside) {
   const [{shelf}] = servers;
@@ -41,7 +42,7 @@ function columnsOf({servers}, width, sizes, isPhone, hasRolesBeside) {
   return {range, indent, left: clamp(centred, least, least + room - shelfWidth), shelfWidth};
 }
 
-/** Under the clients of a phone and the columns' titles, and over the line for the majority.
+/** The vertical places of the rows: under the columns' titles and a phone's clients, and above the line for the majority.
  * @param {Shot} shot @param {number} height @param {Sizes} sizes @param {boolean} isPhone */
 function heightsOf({servers}, height, sizes, isPhone) {
   const line = 1.3 * LINE_EM * sizes.labelType;
@@ -97,6 +98,7 @@ export function rowsLayout(shot, ordered, width, height) {
   };
 }
 
-/** The cells that a seat draws. @param {Shelf} shelf @param {Seat} seat @param {boolean} isLined @returns {Cell[]} */
+/** The cells that are drawn at a server's seat: its shelf's, or lined up its log's.
+ * @param {Shelf} shelf @param {Seat} seat @param {boolean} isLined @returns {Cell[]} */
 export const drawnCells = (shelf, seat, isLined) =>
   (isLined ? wholeCells(shelf) : shelf.cells).filter(({key}) => key in seat.cells);

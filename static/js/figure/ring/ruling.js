@@ -56,7 +56,7 @@ export const committedShapes = (shot, layout) =>
     ? [stroke(committedLine(shot, layout), 'good', 0.062 * layout.sizes.cellHeight, {key: 'committed'})]
     : [];
 
-/** The word at the lower end of that line. @param {Shot} shot @param {Layout} layout @returns {Label[]} */
+/** The label at the lower end of the committed line. @param {Shot} shot @param {Layout} layout @returns {Label[]} */
 export function committedLabels(shot, layout) {
   const {committed} = shot.shelves;
   if (!committed) return [];

@@ -14,8 +14,8 @@ import {fitted, REGULAR, SEMIBOLD, textShape, widthOf} from './text.js';
 /** The alarm clock and the space after it. */
 const ALARM_EM = 1.3;
 
-/** Paths over the cells of a log are wider than a phone's cells. The story's entry then keeps its label, with the room of its
- * neighbours, and the others have none.
+/** The width that each cell's label may take. A znode's path is wider than a phone's cell, so the story's entry then takes its
+ * neighbours' room, and they get no labels.
  * @param {Cell[]} cells @param {Seat} seat @param {Sizes} sizes @returns {Record<string, {dx: number, room: number}>} by key */
 function labelRooms(cells, {cells: places, shelf}, {gap, leastType}) {
   const widthAt = (/** @type {Cell} */ {label = ''}) => widthOf(label, leastType);
@@ -29,7 +29,7 @@ function labelRooms(cells, {cells: places, shelf}, {gap, leastType}) {
   return {[long.key]: {dx: clamp(x, shelf.left + room / 2, shelf.right - room / 2) - x, room}};
 }
 
-/** The words over a cell. A cause that stands alone is darker than the name of a field.
+/** The label over a cell. A cause such as “voted yes” is darker than a field's name such as “promised”.
  * @param {Cell} cell @param {{dx: number, room: number}} place @param {Sizes} sizes @param {Server} server @returns {Shape[]} */
 function labelShapes({label = '', icon, decides, tone}, {dx, room}, sizes, {status, shelf}) {
   const hasAlarm = icon === 'alarm';

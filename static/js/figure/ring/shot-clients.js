@@ -54,7 +54,8 @@ function exchangeOf({i18n, view, requests}, id) {
   return {request, answer: [{text: fittingForm(asked.answer), tone}], mood};
 }
 
-/** Those that matter most, in the cluster's order, so that they keep their places. @param {Scene} scene */
+/** The clients to draw: the two that matter most. They stay in the cluster's order, so that they keep their places.
+ * @param {Scene} scene */
 function chosenClients({requests, position: {subject, told}, view}) {
   const all = Object.keys(requests);
   const ofStory = told.flatMap(({narration}) => [narration.client ?? [], narration.subject].flat()).reverse();

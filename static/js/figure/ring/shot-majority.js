@@ -12,11 +12,11 @@ import {bandWords} from './band-words.js';
 const COPIES = 'beat.slots.copies';
 /** A transaction needs every vote, so those votes are no majority. */
 const ALL_VOTES = 'beat.slots.yes';
-/** Who is left after a fault. That holds only while its sentence is shown. */
+/** The band around the servers that are left after a fault. It is shown only during its own sentence. */
 const LEFT = 'beat.slots.majority';
-/** The larger side of a partition. */
+/** The band around the larger side of a partition. */
 const SIDE = 'stage.band.side';
-/** The majorities that let a leader lead, or a proposer propose. They end with it. */
+/** The bands of the majorities that have elected a leader or promised a proposer. They disappear when it crashes. */
 const OF_LEADERS = ['beat.slots.votes', 'beat.slots.synced', 'beat.slots.promises'];
 
 /** @param {Scene} scene @param {Narration} narration @returns {Band|null} */
@@ -29,7 +29,8 @@ function bandIn({lens, view, time, position}, narration) {
   return OF_LEADERS.includes(band.label) && view.nodes[band.node]?.status === 'crashed' ? null : band;
 }
 
-/** The side of a partition on which a majority of all servers runs. Observers would make its band larger than its count.
+/** The band around the side of a partition that has a majority of running servers. There is none with observers, because it would
+ * enclose more servers than it counts.
  * @param {Scene} scene @returns {Band|null} */
 function largerSide({lens, view}) {
   const running = serversOf(view, lens).filter(id => view.nodes[id].status === 'up');
@@ -41,7 +42,8 @@ function largerSide({lens, view}) {
   return members ? {label: SIDE, node: '', members} : null;
 }
 
-/** A new leader's copies follow from its election, so they replace that band only while their own sentence is shown.
+/** The majority that the frame shows. A new leader's election stays in sight, and the band of its first copies replaces it only
+ * during their own sentence.
  * @param {Scene} scene @returns {Majority|null} */
 export function majorityOf(scene) {
   const {lens, i18n, view, position} = scene;

@@ -20,7 +20,8 @@ export function timeLeft({lens, view, time, timingOut}, id) {
   return timingOut.includes(id) ? 0 : Math.max(0, 1 - passed);
 }
 
-/** What is wrong with a machine, or was until this story's action, the gravest first. @param {Scene} scene @param {string} id @returns {Phrase} */
+/** Words for what is wrong with a machine, such as “crashed” or “not heard”, the gravest first. “restarted” is among them.
+ * @param {Scene} scene @param {string} id @returns {Phrase} */
 function conditionsOf(scene, id) {
   const {lens, i18n, view, position} = scene;
   const node = view.nodes[id];
@@ -49,7 +50,7 @@ export function cellInWords({label, text, look, note, verdict, discarded}, {t}) 
   return [held && remarks ? `${held} (${remarks})` : held, discarded && `${discarded.text} (${discarded.why})`];
 }
 
-/** The shelf may leave out a role that most servers have, but a screen reader says it.
+/** A server's description for a screen reader. It includes a role such as “follower”, which the shelf leaves out.
  * @param {Scene} scene @param {string} id @param {Shelf} shelf @param {Phrase} conditions */
 function serverInWords(scene, id, {cells, flag}, conditions) {
   const {lens, i18n, view, names, players} = scene;
@@ -68,13 +69,13 @@ function serverInWords(scene, id, {cells, flag}, conditions) {
     .join(', ');
 }
 
-/** Whether the cluster's configuration lacks it. @param {Pick<Scene, 'lens'|'view'>} scene @param {string} id */
+/** Whether a server is not in the cluster's configuration. @param {Pick<Scene, 'lens'|'view'>} scene @param {string} id */
 export function isSpare({lens, view}, id) {
   const states = () => Object.values(view.nodes).flatMap(({services}) => services[lens.service]?.state ?? []);
   return Boolean(lens.isOutsider?.(id, states()));
 }
 
-/** Whether it led at some time in this story. @param {Scene} scene @param {string} id */
+/** Whether a server has led at some time in this story. @param {Scene} scene @param {string} id */
 const hasLed = ({lens, position}, id) =>
   !lens.isLeaderless && position.told.some(({before}) => leaders(before, lens).includes(id));
 

@@ -5,7 +5,8 @@ import {cellInWords} from './shot-servers.js';
 /** @import {I18n} from '../../types.js' */
 /** @import {Shot} from './types.js' */
 
-/** Who holds what is at stake. Servers that hold the same share a line. @param {Shot['servers']} servers @param {I18n} i18n */
+/** Lines that say which servers hold the entry at stake. Servers that hold the same share a line.
+ * @param {Shot['servers']} servers @param {I18n} i18n */
 function holderLines(servers, i18n) {
   const held = servers.flatMap(({id, shelf}) =>
     shelf.cells

@@ -1,4 +1,4 @@
-/** What can be touched in the ring and in the lined-up picture, and the marks of what is selected or under the mouse. */
+/** Finds what a pointer hits in the ring or the lined-up picture, and draws the marks for what is selected or under the mouse. */
 
 import {distance, pathOf} from './geometry.js';
 import {routeOf} from './routes.js';
@@ -8,7 +8,7 @@ import {routeOf} from './routes.js';
 /** @import {Link, Surface} from '../stage-types.js' */
 /** @import {Box, Layout, Point, Seat, Shot} from './types.js' */
 
-/** From a disc's rim to the middle of its timer's target, and to the ring around a selected one. */
+/** The distance from a disc's rim to the middle of its timer's button, and to the circle around a selected disc. */
 const TIMER_PX = 22,
   SELECTED_PX = 9;
 
@@ -22,7 +22,8 @@ function distanceToSegment(point, a, b) {
   return distance(point, {x: a.x + part * dx, y: a.y + part * dy});
 }
 
-/** The link whose route passes nearest. Lined up, the routes lie on each other. @param {Layout} layout @param {Point} point @param {number} margin */
+/** The link whose route passes nearest to a point. There is none in the lined-up picture, where routes overlap.
+ * @param {Layout} layout @param {Point} point @param {number} margin */
 function linkAt(layout, point, margin) {
   const ids = layout.isLined ? [] : Object.keys(layout.seats);
   const links = ids.flatMap((src, i) => ids.slice(i + 1).map(dst => ({src, dst})));
@@ -42,7 +43,8 @@ function rowAt({seats}, point) {
   return {id, column};
 }
 
-/** Shelves and roles stand outside the ring, so a timer's target stands inside, or before its row.
+/** The place of the button that fires a server's timer. Shelves and roles are outside the ring, so it is inside, or before the
+ * server's row.
  * @param {Layout} layout @param {Seat} seat @returns {Point} */
 function timerSpot({hub, isLined}, {x, y, r}) {
   const angle = isLined ? Math.PI : Math.atan2(hub.y - y, hub.x - x);

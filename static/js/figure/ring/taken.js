@@ -1,4 +1,4 @@
-/** What the words of a message keep clear of. */
+/** The parts of the picture that a message's label must not cover. */
 
 import {labelsOf} from './labels.js';
 

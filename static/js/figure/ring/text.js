@@ -64,7 +64,8 @@ export function fitted(words, room, {size, least, weight}) {
   return {words: short, size: fitting, width: widthOf(short, fitting, weight)};
 }
 
-/** The same for a phrase, whose widest part is shortened. @param {Phrase} phrase @param {number} room
+/** A phrase that is too wide gets smaller type first, and then its widest part is shortened.
+ * @param {Phrase} phrase @param {number} room
  * @param {{size: number, least: number}} type */
 export function fittedPhrase(phrase, room, {size, least}) {
   const fitting = Math.max(least, Math.min(size, (size * room) / phraseWidth(phrase, size)));

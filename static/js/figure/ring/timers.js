@@ -1,4 +1,5 @@
-/** The rims that show how much of each time-out is left. They are drawn apart, because they change while nothing else does. */
+/** The thin rims that show how much of each server's time-out is left. They have their own layer, because they change while nothing
+ * else does. */
 
 import {DISC_RADIUS, RIM_RADIUS} from './disc.js';
 import {arc, circle, group, transform} from './marks.js';
@@ -6,7 +7,8 @@ import {arc, circle, group, transform} from './marks.js';
 /** @import {Shape} from '../board/shapes.js' */
 /** @import {Layout, Shot} from './types.js' */
 
-/** A rim of votes takes the place of the timer's. @param {Shot} shot @param {Layout} layout @returns {Shape[]} */
+/** The timers' rims. A server that counts votes shows those on its rim instead.
+ * @param {Shot} shot @param {Layout} layout @returns {Shape[]} */
 export function timerShapes({servers}, {seats}) {
   return servers.flatMap(({id, timer, status, shelf}) => {
     if (timer === null || status === 'crashed' || shelf.votes) return [];

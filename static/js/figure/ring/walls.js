@@ -24,7 +24,7 @@ export function unwalledCuts(shot) {
   return [...cutLinks, ...ids.flatMap(from => apartFrom(from).map(to => /** @type {[string, string]} */ ([from, to])))];
 }
 
-/** The servers side by side, each side where its first server is. @param {Shot} shot */
+/** The servers in an order in which each side of the partition is together. @param {Shot} shot */
 export function bySide(shot) {
   const {servers, sides} = shot;
   if (!hasWalls(shot)) return servers;
@@ -47,7 +47,7 @@ export function ringOrder(shot) {
   return [...order.slice(turn), ...order.slice(0, turn)];
 }
 
-/** The way out of the ring between two neighbours, from the inside outwards.
+/** The piece of a wall that leads out of the ring between two neighbouring servers, from the inside outwards.
  * @param {Seat} a @param {Seat} b the next one clockwise @param {Layout} layout @returns {Point[]} */
 function wayOut(a, b, {seats, hub, sizes, geometry}) {
   const [top] = Object.values(seats);

@@ -1,4 +1,4 @@
-/** Which of a tab's invitations is its best experiment, and which three stand beside it in the row of controls. */
+/** Chooses a tab's best experiment, for the forward button, and the three large buttons beside it in the row of controls. */
 
 import {isRepair, kindOf} from './places.js';
 
@@ -6,7 +6,8 @@ import {isRepair, kindOf} from './places.js';
 
 const IN_ROW = 3;
 
-/** The lens's "what if", or else a fault that hits a request at a chosen moment, a crash, or the request.
+/** The tab's best experiment: the lens's “what if”, or else a fault that hits a request at a chosen moment, or a crash, or the
+ * plain request.
  * @param {Invitation[]} usual those while all is well @param {Invitations} all @returns {Invitation|undefined} */
 export function bestOf(usual, all) {
   const timed = usual.filter(one => one.after || one.then);
@@ -15,7 +16,8 @@ export function bestOf(usual, all) {
   return whatIf ?? timed.find(isOf('cut')) ?? timed[0] ?? usual.find(isOf('crash')) ?? usual[0];
 }
 
-/** The places of the three. Where there are more, the best experiment gives way first, and the request and the cut last.
+/** The indices of the three buttons in the row. If there are more, the best experiment is left out first, and the request and the
+ * cut last.
  * @param {Invitation[]} usual @param {Invitations} all @returns {number[]} */
 export function usualThree(usual, all) {
   const best = bestOf(usual, all);
@@ -26,11 +28,12 @@ export function usualThree(usual, all) {
   return places.sort((a, b) => a - b);
 }
 
-/** Whether it must be in sight when it is offered: a repair, a second try, the old leader, or a challenge's own button.
+/** Whether a button must be visible when it is offered: a repair, a second try, a request to the old leader, or a challenge's own
+ * button.
  * @param {string} name */
 const isUrgent = name => isRepair(name) || /^(retry|task-|(read-)?old-leader)/.test(name);
 
-/** An urgent button takes the place of one of the three: of one that can do nothing, or else of the last.
+/** The row's three buttons, with urgent ones put in. An urgent button replaces one that is disabled, or else the last.
  * @param {number[]} three @param {{name: string, isPossible: boolean, isAimed: boolean}[]} buttons by their places */
 export function withUrgent(three, buttons) {
   const places = [...three];

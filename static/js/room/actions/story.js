@@ -57,7 +57,7 @@ async function keepPlaying(playhead) {
   await (leadsOnly ? playhead.transport('play') : playhead.play());
 }
 
-/** Back gives this page the story again, also one that has ended. It then plays from its first sentence. @param {Ctx} ctx */
+/** Plays the story again from its first sentence, even if it has ended. Back makes this page its player again. @param {Ctx} ctx */
 async function watchAgain({playhead}) {
   await playhead.player?.press('back');
   const {player} = playhead;

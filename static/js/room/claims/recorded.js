@@ -42,7 +42,8 @@ class RecordedRoom {
     return (this.line = this.newLine());
   }
 
-  /** What the recording does not have takes a room, such as a trace to download. @param {string} url @param {RequestInit} [init] */
+  /** Answers a request from the recording. One that the recording cannot answer, such as for a trace to download, first makes a
+   * room. @param {string} url @param {RequestInit} [init] */
   async ask(url, init) {
     const {base, run} = this.recording;
     if (url.includes('/marks')) return jsonResponse([]);

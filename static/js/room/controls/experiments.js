@@ -13,7 +13,8 @@ import {VARIANT} from '../views/lens-tabs.js';
 /** The names of plain requests and faults, which are no experiments. */
 const PLAIN = /^(write|create|propose|transfer|read|race|cut|crash-one)$/;
 
-/** The tab's experiments, also those that a fault rules out, and then the buttons that have no place in the row.
+/** The entries for the tab's named experiments, including those that a fault disables, and then for the buttons that do not fit in
+ * the row.
  * @param {Ctx} ctx @param {Invitations} invitations @returns {Entry[]} */
 export function experimentsOf({actions, i18n}, invitations) {
   const {buttons, inRow, usual} = invitations;

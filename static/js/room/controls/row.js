@@ -32,7 +32,7 @@ const WIDE_PX = 1230;
 const BESIDE_PX = 900;
 const DESK_PX = 800;
 const SIDES_PAUSE_MS = 500;
-/** In characters: what the forward button holds in one line on a laptop. */
+/** The most characters that fit on the forward button in one line, on a laptop. */
 const LONGEST_TITLE = 28;
 const NO_STORY = {index: 0, count: 0, isLast: false, hasMoved: false};
 
@@ -65,9 +65,9 @@ class Row {
     /** Whether this page has driven the room. */
     this.hasPressed = false;
     /** @type {import('../../figure/story/forward.js').RowOffers} */ this.offers = {};
-    /** The buttons beside the middle are not drawn with every frame of a story. */
+    /** Draws the buttons left and right of the middle. They are not drawn with every frame of a story. */
     this.sides = new ViewSlot({draw: shown => this.drawSides(shown)}, SIDES_PAUSE_MS);
-    /** The story's position when they were last drawn. A new one does not wait for their turn. */
+    /** The story's position when those buttons were last drawn. A new position draws them at once. */
     this.position = '';
     /** @type {Size|''} */ this.size = '';
     holder.append(this.root);
@@ -77,7 +77,7 @@ class Row {
     new ResizeObserver(() => this.fit(holder.clientWidth)).observe(holder);
   }
 
-  /** The forward button follows the story's position. */
+  /** Whether the row must be drawn in every frame, because the forward button follows the story's position. */
   get everyFrame() {
     const {player, telling} = this.ctx.playhead;
     return Boolean(telling) || (this.hasStory && !player?.isFinished);
@@ -160,13 +160,14 @@ class Row {
     };
   }
 
-  /** The buttons that are not to be seen in the row. */
+  /** The large buttons that the row does not show. */
   get outOfSight() {
     const {buttons, inRow} = this.invitations;
     return buttons.filter((_, place) => this.isFolded || !inRow.includes(place));
   }
 
-  /** A visitor who finds what somebody else has left behind is offered a cluster of their own, until their first press. */
+  /** Whether to offer *Start over* on the forward button: the visitor has found a room that others have used, and has pressed
+   * nothing yet. */
   get offersCleanStart() {
     const {store, playhead, actions, hands, layers} = this.ctx;
     const {driving, inClass} = store.people;
@@ -175,7 +176,8 @@ class Row {
     return isLeftBehind && Boolean(hands) && layers.isQuiet && actions.enabled('branch.startOver') === true;
   }
 
-  /** The tab's best experiment. While a fault rules it out, a repair that is not in sight anyway. @returns {Offer|undefined} */
+  /** What the forward button offers between stories: the tab's best experiment, or, while a fault disables that, a repair that the
+   * row does not show. @returns {Offer|undefined} */
   offerAtRest() {
     const {actions, i18n} = this.ctx;
     if (this.offersCleanStart) return {action: 'branch.startOver', words: i18n.t('hands.clean'), isMain: true};
@@ -185,7 +187,7 @@ class Row {
     return chosen && this.offerOf(chosen);
   }
 
-  /** What follows a story that has no other ending. @returns {Offer|undefined} */
+  /** What the forward button offers at the end of a story that has no other ending. @returns {Offer|undefined} */
   followUp() {
     const {ctx, invitations} = this;
     const {best, suggested, isBestRepeatable} = invitations;
@@ -199,7 +201,7 @@ class Row {
   }
 }
 
-/** Whether something is broken since an action of the visitor's. @param {Ctx} ctx */
+/** Whether the visitor has acted, and something in the cluster is broken now. @param {Ctx} ctx */
 const hasFault = ({store, playhead}) => loggedActions(store).length > 0 && isBroken(playhead.shown.view);
 
 /** @param {HTMLElement} holder @param {Ctx} ctx */

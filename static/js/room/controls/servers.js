@@ -1,5 +1,5 @@
-/** The number of servers. A room has one configuration, so each other number is another room, and the usual one leads back
- * to the live room. */
+/** The control *Servers*. A room's size is fixed, so another number opens another room, and the usual number leads back to the live
+ * room. */
 
 import {BASE} from '../../core/base.js';
 import {isClaim} from '../../core/claims.js';
@@ -9,15 +9,16 @@ import {hasAllTabs} from '../views/lens-tabs.js';
 
 /** @import {Ctx} from '../../types.js' */
 
-/** As in app/rooms/sizes.py. */
+/** The sizes that app/rooms/sizes.py offers. */
 const SIZES = [3, 4, 5, 7];
 export const USUAL_SIZE = 5;
 const LIVE = 'live';
 
-/** The live room's service for the one on stage. It runs ZAB as part of ZooKeeper. @param {Ctx} ctx */
+/** The service in the live room that corresponds to the one on stage. The live room runs ZAB as part of ZooKeeper.
+ * @param {Ctx} ctx */
 export const liveServiceOf = ({lens}) => (lens.service === 'zab' ? 'zookeeper' : lens.service);
 
-/** Opens a room with so many servers, at the tabs that are shown now. @param {Ctx} ctx @param {number} servers */
+/** Opens a room with this number of servers, at the tabs that are shown now. @param {Ctx} ctx @param {number} servers */
 async function openSize(ctx, servers) {
   const {showing, store} = ctx;
   const isBack = servers === USUAL_SIZE && store.room.id !== LIVE;

@@ -19,7 +19,7 @@ import {button, h, replace} from '../../core/dom.js';
 /** The tab of each service that is not named after it. @type {Record<string, string>} */
 const TABS = {zookeeper: 'zab', quorum: 'nwr', 'multi-paxos': 'paxos'};
 
-/** They are fetched when the list is first opened, and again at its next opening if that has failed.
+/** The claims are fetched when the list is first opened. If that fails, they are fetched at its next opening.
  * @type {{state: 'unasked'|'asked'|'failed'|'known', claims: Claim[]}} */
 const fetched = {state: 'unasked', claims: []};
 
@@ -60,7 +60,8 @@ export function drawEntries(root, ctx, entries) {
 /** @param {string} title @param {string} [line] */
 const wordsOf = (title, line) => [h('b', {}, [title]), ...(line ? [h('small', {}, [line])] : [])];
 
-/** A link, which a class's desk follows in its own way. @param {Ctx} ctx @param {Claim} claim */
+/** A claim's entry in the list. It is a link, which a class's desk intercepts to take the whole class there.
+ * @param {Ctx} ctx @param {Claim} claim */
 function itemOfClaim(ctx, {name, title, summary, lesson}) {
   const {i18n, store} = ctx;
   const lang = i18n.lang();

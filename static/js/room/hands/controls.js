@@ -1,4 +1,5 @@
-/** The controls of the hands: Pause and Clear beside the forward button, Undo and Share in the header, the targets, and one hint. */
+/** The controls for experimenting by hand: *Pause* and *Clear* beside the forward button, *Undo* and *Share* in the header, the
+ * touch targets, and one hint. */
 
 import {button, h, hide, icon, replace, set, text} from '../../core/dom.js';
 import {isUndo} from '../../core/keys.js';

@@ -23,7 +23,8 @@ import {takeBack} from './undo.js';
 /** @import {Survival} from '../../lenses/shared/conclusions/survival.js' */
 /** `commands` are added to those of the action. `key` and `params` ask for it.
  * @typedef {{key: string, params: Fields, commands: string[], keepsSilences: boolean}} OtherEnding */
-/** One to try, and the ending that it should have. @typedef {Omit<OtherEnding, 'keepsSilences'> & {ending: string}} Attempt */
+/** A candidate for the other ending, with the ending that it should produce.
+ * @typedef {Omit<OtherEnding, 'keepsSilences'> & {ending: string}} Attempt */
 
 const MAX_SEARCHED_SERVERS = 7;
 
@@ -34,11 +35,12 @@ const commandsIn = (store, first, last) =>
     .flatMap(event => (event.kind === 'command' ? bodyOf.command(event).text : []))
     .filter(text => !text.startsWith('load ')); // the room stops its background clients by itself
 
-/** Whether a command of the action is given again. One that has only chosen an ending gives way.
+/** Whether a command of the action is repeated for the other ending. A time-out or a silence that only chose the first ending is
+ * not.
  * @param {string} text @param {boolean} keepsSilences */
 const isRepeated = (text, keepsSilences) => !text.startsWith('timeout ') && (keepsSilences || !silencedBy(text));
 
-/** The first that the action's story has yet to show, and that a copy of the run confirms.
+/** Finds another ending than the one shown: the first candidate that a copy of the run confirms.
  * @param {Ctx} ctx @param {Origin} origin @param {string} shown how its story ends @returns {Promise<OtherEnding|undefined>} */
 export async function otherEnding(ctx, origin, shown) {
   const {store, lens, story, i18n} = ctx;
@@ -72,7 +74,8 @@ const unheard = (nodes, ending, on) => ({
   ending,
 });
 
-/** A safe write survives again without one server that has it. @param {Survival} answer @param {string} shown @param {string} on */
+/** The candidates that the rule gives. For a write that is safe anyway, the candidate shows it surviving without one server that
+ * has it. @param {Survival} answer @param {string} shown @param {string} on */
 function byRule({truth, reason, assumes, params, ranking, free, silenced}, shown, on) {
   const choice = truth === 'either' ? ranking : free;
   const leader = assumes === 'leader' ? params.node : undefined;
@@ -87,7 +90,8 @@ function byRule({truth, reason, assumes, params, ranking, free, silenced}, shown
   });
 }
 
-/** Equal endings prove nothing, so only a different one is offered. Proposers and the newest histories are tried first.
+/** The candidates to try where no rule applies. Only the opposite ending is sought, because an equal one proves nothing. Proposers
+ * and the newest histories come first.
  * @param {Experiment} action @param {Survival} answer @param {string} shown @param {string} on @returns {Attempt[]} */
 function bySearch({after, lens, asks}, {ranking}, shown, on) {
   const ending = shown === 'no' ? 'yes' : 'no';

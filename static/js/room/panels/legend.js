@@ -26,7 +26,7 @@ const smallDisc = x => at({x, y: 0}, [circle(20, 'solid tone-node')]);
 
 const way = stroke('M-70 0H70', 'muted', 3, {opacity: 0.5});
 
-/** By the key of their texts, `help.KEY` and `help.KEY.text`. @type {Record<string, Shape[]>} */
+/** The drawings, by the key of their texts, `help.KEY` and `help.KEY.text`. @type {Record<string, Shape[]>} */
 const DRAWINGS = {
   node: [server('up')],
   leader: [at({x: 0, y: 14}, [server('up', {hasCrown: true})])],

@@ -38,8 +38,8 @@ export class Playground extends ToldPlayground {
     this.offered = 'try-failed';
   }
 
-  /** A prepared run has its own clients and keys, unless it is a claim. A store with other rules would not answer as chosen.
-   * Who delivers messages by hand or plays a server needs the ring's words. */
+  /** Whether the playground can be used in this run. It cannot in a prepared run other than a claim, in a store with other rules,
+   * or where messages are delivered by hand or servers are played. */
   get fitsRun() {
     const {showing, store, lenses, narrator, direction, playhead, players} = this.ctx;
     if (playhead.shown.view?.network.manual || Object.keys(players ?? {}).length) return false;

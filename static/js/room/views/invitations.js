@@ -18,11 +18,13 @@ export class Invitations {
   constructor(root, ctx, isInRow) {
     this.ctx = ctx;
     this.isInRow = isInRow;
-    /** The places of the three buttons that the row shows, from left to right. @type {number[]} */ this.inRow = [];
-    /** Those that are offered while all is well. @type {Pick<Button, 'id'|'name'|'title'>[]} */ this.usual = [];
+    /** The indices in `buttons` of the three that the row shows, from left to right. @type {number[]} */ this.inRow =
+      [];
+    /** The buttons that are offered while nothing is broken. @type {Pick<Button, 'id'|'name'|'title'>[]} */ this.usual =
+      [];
     /** The tab's best experiment, while it is offered. @type {Button|undefined} */ this.best = undefined;
-    /** Whether that is no fault, so that it can follow its own story. */ this.isBestRepeatable = false;
-    /** The natural next question. @type {Button|undefined} */ this.suggested = undefined;
+    /** Whether the best experiment breaks nothing, so that it can be offered again at the end of its own story. */ this.isBestRepeatable = false;
+    /** The button that is highlighted as the natural next step. @type {Button|undefined} */ this.suggested = undefined;
     /** The action of the button that was pressed last. */ this.pressed = '';
     /** @type {Button[]} */ this.buttons = [];
     /** The one under the mouse, which does not become one of another kind. @type {Button|null} */ this.aimed = null;
@@ -83,7 +85,7 @@ export class Invitations {
     this.list.style.setProperty('--widest-ems', Math.max(1, ...widths).toFixed(2));
   }
 
-  /** What the forward button offers does not stand in the list as well. @param {string} action */
+  /** Hides the button of an action, because the forward button offers it already. @param {string} action */
   leaveOut(action) {
     /** @type {HTMLElement|null} */ let next = null;
     for (const {id, el} of this.buttons.toReversed()) {
@@ -93,7 +95,7 @@ export class Invitations {
     }
   }
 
-  /** A button's words in full, and in the short form that long ones have for a narrow button.
+  /** A button's full text, and the short form for a narrow button, if it has one.
    * @param {Invitation} invitation @param {Record<string, any>} params */
   wordsOf({name}, params) {
     const {lenses, lens, i18n} = this.ctx;
@@ -170,5 +172,5 @@ export class Invitations {
   }
 }
 
-/** The large buttons alone, without the rest of the row. @param {HTMLElement} root @param {Ctx} ctx */
+/** Mounts only the large buttons, without the rest of the row of controls. @param {HTMLElement} root @param {Ctx} ctx */
 export const mountInvitations = (root, ctx) => new Invitations(root, ctx, false);

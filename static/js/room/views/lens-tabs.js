@@ -11,7 +11,7 @@ import {inHeader} from '../../pages/frame.js';
 /** The live room's services, in the order of the header's links (`TABS` in app/rendering/navigation.py).
  * The variant comes last, so that no tab moves when it appears. */
 const OF_SITE = ['2pc', '3pc', 'paxos', 'raft', WITH_TREE, 'quorum', 'multi-paxos'];
-/** In the quiet view, this service has a tab only while it is shown. *Show me…* on the other one's tab leads to it. */
+/** Without *Details*, Multi-Paxos has a tab only while it is shown. *Show me…* on the tab of Paxos leads to it. */
 export const VARIANT = {service: 'multi-paxos', of: 'paxos'};
 
 /** Whether the room runs all that the header links to. @param {Ctx} ctx */

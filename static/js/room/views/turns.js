@@ -15,7 +15,7 @@ import {lookAhead} from '../../figure/story/sources.js';
 /** @import {Narration} from '../../figure/story/types.js' */
 /** @import {Plan} from '../../figure/story/plan.js' */
 
-/** Whether an action's requests have gone to both sides, or to neither. A request made before the comparison began has no
+/** Whether an action's requests went to both protocols, or it made none. A request that was made before the comparison began has no
  * second story. @param {Ctx} ctx @param {Plan} action */
 function isOfBoth({store, showing, lenses}, {origin}) {
   const events = origin.actions.flatMap(([first, last]) => store.range(first, last));
@@ -30,7 +30,7 @@ export class Turns {
     ctx.turns = this;
     this.player = player;
     this.everyFrame = true;
-    /** The story of the latest action. One that is there already may have begun while this module was on its way.
+    /** The story of the latest action. It starts as null, so that a story which began while this module was loading is noticed too.
      * @type {Plan|null} */
     this.action = null;
     /** The pair that took turns when it was made, and those of it that have had their turn. */
@@ -46,7 +46,7 @@ export class Turns {
     document.getElementById('stage')?.append(this.line);
   }
 
-  /** Whether the two sides take turns at the latest action. */
+  /** Whether the two protocols' stories of the latest action are told one after the other. */
   get isCurrent() {
     const {showing, store} = this.ctx;
     return showing.isByTurns && showing.names.join() === this.pair && this.action?.branch === store.branch;
@@ -89,7 +89,7 @@ export class Turns {
     if (comparison && !line.hidden) text(line, i18n.t(comparison.key, comparison.params));
   }
 
-  /** Whether the result of the story on screen has been read. Who waits at every beat says so with Next. */
+  /** Whether the last sentence of the story on screen has been read. At the pace *Step*, that takes a press on *Next*. */
   get isRead() {
     const {playhead, lens, story} = this.ctx;
     const {state, isFinished} = this.player;

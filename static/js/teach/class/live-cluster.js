@@ -1,4 +1,4 @@
-/** The desk's way to the class's live clusters, and what it offers wherever nothing prepared is on the stage. */
+/** Takes a class from the teacher's desk to its live clusters, and offers that wherever no prepared screen is shown. */
 
 import {BASE} from '../../core/base.js';
 import {isClaim} from '../../core/claims.js';
@@ -15,7 +15,7 @@ export function placeLargeButtons({model}) {
     document.getElementById('stage')?.after(h('div', {class: 'invitations', id: 'invitations'}));
 }
 
-/** Takes the class to a tab of the cluster with so many servers.
+/** Takes the class to a tab of the live cluster with this number of servers.
  * @param {LeadView} view @param {string} service @param {string|null} picture */
 function goLive(view, service, picture, servers = USUAL_SIZE) {
   const url = new URL(location.href); // a class without a plan returns to its own room, which opens at the address's tab
@@ -68,7 +68,8 @@ function followLink(view, e) {
   else goLive(view, service, picture);
 }
 
-/** A claim waits on a branch of its own until the desk tells it. No other story begins by itself in a class.
+/** Starts the story of a claim when the class arrives at it, which has waited on its own branch. No other story begins by itself in
+ * a class.
  * @param {import('./desk.js').Desk} desk @param {import('../../figure/story/room-player.js').RoomPlayer} player of its room */
 export function tellClaims(desk, player) {
   const {store, playhead, connection, lenses, showing} = player.ctx;
