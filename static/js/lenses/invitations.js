@@ -96,8 +96,9 @@ const lieMore = ask =>
     {isReady: ask.isReady},
   );
 
-/** Leaves these nodes without a majority, as far as that goes, together with the first one's neighbours. An even number
- * of members splits into halves.
+/** Returns the command for a partition whose smaller side has these nodes, as many as fit in a minority, and is filled up
+ * with the members that follow the first of them. An even number of members splits into halves. For a cluster of one node,
+ * returns the key of the reason why it cannot be split.
  * @param {string[]} members @param {string[]} nodes @returns {string[]|string} */
 export function cutOff(members, nodes) {
   const first = Math.max(0, members.indexOf(nodes[0]));
@@ -108,7 +109,7 @@ export function cutOff(members, nodes) {
     : 'actions.why.one-node';
 }
 
-/** One line across the ring: whoever leads is left with its neighbours, who are no majority. */
+/** The button that partitions the cluster, so that the leader and its neighbours on the ring have no majority. */
 export const cut = duringFaults(invitation('cut', 'split', ({members, leader}) => cutOff(members, [leader])));
 
 export const write = requestInvitation('write', s => `put x ${s.number}`);

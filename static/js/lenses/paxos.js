@@ -125,11 +125,11 @@ const WEIGHTS = {
   'decree-over': 0,
 };
 
-/** Those that a node has accepted, has learned or is proposing. @param {ClusterNow} s */
+/** Returns the values (names of colours) that any node has accepted, has learned or is proposing. @param {ClusterNow} s */
 const usedColours = s =>
   s.members.map(s.state).flatMap(it => [it.learned, it.accepted?.value, it.phase !== 'idle' && it.wanted]);
 
-/** All colours, the unused ones first. @param {ClusterNow} s */
+/** Returns all values that the buttons can propose, with those that no node uses first. @param {ClusterNow} s */
 function unusedColours(s) {
   const used = usedColours(s);
   const unused = VALUES.filter(colour => !used.includes(colour));
@@ -159,16 +159,16 @@ function isOnLargerSide(s, id) {
   return larger.includes(id);
 }
 
-/** Whether no server has accepted anything in the latest ballot. Its proposer may have crashed with a value that is in no state.
- * @param {ClusterNow} s */
+/** Whether the latest ballot has begun, but no server has accepted anything in it. Its proposer may then have crashed with
+ * a value that no server's state shows. @param {ClusterNow} s */
 function hasUnsentValue(s) {
   const states = s.members.map(s.state);
   const latest = states.map(it => it.promised).reduce((a, b) => (compare(a, b) < 0 ? b : a));
   return latest.round > 0 && !states.some(it => it.accepted && !compare(it.accepted.ballot, latest));
 }
 
-/** The buttons propose the first two of the unused colours, so the last one is not a value that has just been lost.
- * @param {ClusterNow} s */
+/** Returns the command that proposes an unused colour. Usually that is one of the first two. If a proposer may have crashed
+ * before sending its value, it is the last one, so that the lost value does not seem to come back. @param {ClusterNow} s */
 function otherColour(s) {
   const unused = VALUES.filter(colour => !usedColours(s).includes(colour));
   return `propose ${unused.at(hasUnsentValue(s) ? -1 : s.number % 2) ?? unusedColours(s)[0]}`;

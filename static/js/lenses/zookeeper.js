@@ -228,7 +228,8 @@ function operationText(op) {
   return op.path ? `${name} ${op.path}` : name;
 }
 
-/** What a transaction's cell says where its path does not fit: the znode's name. @param {any} command @param {import('../types.js').I18n} i18n */
+/** Returns the `short` text for the cell of a `create` whose path does not fit: only the znode's name, such as “…/lock”.
+ * @param {any} command @param {import('../types.js').I18n} i18n */
 function briefCell(command, i18n) {
   const [bare, txn] = [entryText(command, i18n), command?.body?.txn];
   const short = txn === 'create' ? bare.replace(/^.+\//, '…/') : bare;

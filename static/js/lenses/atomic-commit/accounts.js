@@ -8,7 +8,8 @@ import {outcomeIn} from './transaction.js';
 /** @typedef {ReturnType<typeof accountAt>} Ledger */
 /** `unpaid` has left the other account in transfers that this one has aborted. @typedef {Ledger & {unpaid: number}} Account */
 
-/** The accounts as they are now, whichever transfer the lanes follow. @param {Transaction} tx @returns {Money|undefined} */
+/** Returns the current balances of both accounts, with notes. They do not depend on which transfer the board shows.
+ * @param {Transaction} tx @returns {Money|undefined} */
 export function moneyOf(tx) {
   const {moment, participants} = tx;
   const opening = moment.lens.described.options?.balance;
@@ -20,7 +21,8 @@ export function moneyOf(tx) {
   };
 }
 
-/** Both accounts, the transfer in doubt between them, and the money that is in neither; negative if it is in both.
+/** Returns both `accounts`, the transfer that is still `open` between them, and the amount that is `missing` from both.
+ * That amount is negative if money is in both accounts at once.
  * @param {Transaction} tx @param {(id: string) => Fields} stateOf */
 export function booksOf(tx, stateOf) {
   const {moment, participants} = tx;

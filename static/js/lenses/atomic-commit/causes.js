@@ -1,11 +1,12 @@
-/** Why a node of 2PC or 3PC is in its state, in the few words over its shelf. The reason is the rule that the node applied. */
+/** The short label over the shelf of a 2PC or 3PC node, which says why the node is in its state, such as “voted yes”.
+ * The label is chosen by the rule that the node has applied. */
 
 /** @import {Fields} from '../../types.js' */
 /** @import {Cell} from '../shared/shelf-types.js' */
 /** @import {Transaction} from './transaction.js' */
 /** `key` follows `shelf.commit.cause.` in the catalogues. @typedef {{key: string, params?: Fields} & Pick<Cell, 'icon'|'decides'>} Cause */
 
-/** So many names fit over a cell. */
+/** A label has room for this many node names. With more nodes, it gives their number. */
 const MOST_NAMED = 2;
 
 /** @type {Record<string, Cause>} */
@@ -15,7 +16,7 @@ const REFUSALS = {
   'lock-timeout': {key: 'no.locked', icon: 'alarm', decides: true},
 };
 
-/** The rules that lead to each kind of record, with their causes.
+/** For each outcome, the rules that lead to it and the label for each rule.
  * @type {Record<string, Record<string, Cause|((data: Fields, of: number) => Cause)>>} */
 const CAUSES = {
   commit: {
@@ -53,7 +54,7 @@ const silence = (key, nodes) => ({
   icon: 'alarm',
 });
 
-/** Why a node has committed or aborted. Null if the page lacks the events that tell it.
+/** Returns why a node has committed or aborted, or null if the page has not loaded the events that show it.
  * @param {Transaction} tx @param {string} id @param {string} outcome `commit` or `abort` @returns {Cause|null} */
 export function causeOfOutcome(tx, id, outcome) {
   if (tx.records(id).some(r => r.byHand)) return {key: 'by-hand'};
@@ -62,8 +63,9 @@ export function causeOfOutcome(tx, id, outcome) {
   return typeof cause === 'function' ? cause(applied ?? {}, tx.participants.length) : (cause ?? null);
 }
 
-/** How many answers the coordinator has counted. The count outlasts a crash, as the cause of what the others are in.
- * @param {Transaction} tx @param {'yes'|'prepared'} field of its table @returns {number} */
+/** Returns how many yes votes or acknowledgements the coordinator has counted. The count is also read from the trace, so
+ * that it is still shown after the coordinator has crashed: it explains the participants' states.
+ * @param {Transaction} tx @param {'yes'|'prepared'} field of the coordinator's record of the transaction @returns {number} */
 export function countOf(tx, field) {
   const names = tx.moment.state(tx.coordinator).transactions?.[tx.txn]?.[field] ?? [];
   return Math.max(names.length, tx.last(field === 'yes' ? 'vote-counted' : 'ack-counted')?.have ?? 0);

@@ -1,4 +1,5 @@
-/** The shelves of 2PC and 3PC: each node's state in one transaction, with its cause above it, and the accounts as coins. */
+/** The shelves of 2PC and 3PC. Each shows a node's state in one transaction, the reason for that state, and its
+ * account's balance as coins. */
 
 import {Scene} from '../shared/scene.js';
 import {booksOf} from './accounts.js';
@@ -11,11 +12,13 @@ import {Transaction, outcomeIn, transactionAtStake, transactionNames} from './tr
 /** @import {Account} from './accounts.js' */
 /** @import {Cause} from './causes.js' */
 
-/** An opening balance is this many coins, and two accounts have twice as many between them. */
+/** An account's opening balance is drawn as this many coins. There are two accounts, so one can hold at most twice as
+ * many. */
 const OPENING_COINS = 5;
 const MOST_COINS = 2 * OPENING_COINS;
 
-/** How each state looks. Its word is `shelf.commit.state.NAME`. @type {Record<string, Pick<Cell, 'look'|'tone'|'icon'>>} */
+/** The style of the cell for each state of a node. The cell's text is `shelf.commit.state.NAME` in the catalogues.
+ * @type {Record<string, Pick<Cell, 'look'|'tone'|'icon'>>} */
 const STATES = {
   idle: {look: 'bare', tone: 'muted'},
   undecided: {look: 'outline', tone: 'muted'},
@@ -46,7 +49,8 @@ export function shelves(moment, plot) {
   };
 }
 
-/** The transaction that the shelves show. One that was over before the latest action is not part of its story.
+/** Returns the name of the transaction that the shelves show. A transaction that had ended before the latest action is not
+ * shown, because it is not part of that action's story.
  * @param {Moment} moment @param {Plot} plot @returns {string} '' for none */
 function followed(moment, {named, opening}) {
   if (named.txn) return named.txn;
@@ -62,8 +66,9 @@ function isSettled(scene, txn) {
   return outcomes.size === 1 && !outcomes.has('');
 }
 
-/** A node's log without the record that is being written, because a crash would undo that one. A restarted coordinator also
- * writes without a new record. @param {Moment} moment @param {string} id @returns {Fields[]} */
+/** Returns a node's log without the record that is still being written to disk, because a crash would undo that record. A
+ * coordinator that has just restarted writes without adding a record, so its log is returned whole.
+ * @param {Moment} moment @param {string} id @returns {Fields[]} */
 function settledLog(moment, id) {
   const {log = []} = moment.state(id);
   if (!moment.isWriting(id)) return log;
@@ -135,7 +140,8 @@ function participantShelf(tx, id, kinds, accounts) {
   return {cells, role, ...(worth > 0 && {coins: coinsOf(own[0], worth)})};
 }
 
-/** Which answer of a participant the coordinator has aborted for lack of. @param {Transaction} tx @param {string} id */
+/** Returns `vote-missing` or `ack-missing` if the coordinator has aborted because this participant's vote or
+ * acknowledgement did not arrive, and otherwise ''. @param {Transaction} tx @param {string} id */
 function silenceOf(tx, id) {
   const {rule, missing = []} = tx.last('votes-missing', 'acks-missing') ?? {};
   if (!missing.includes(id) || tx.outcome(tx.coordinator) !== 'abort') return '';
@@ -149,13 +155,15 @@ function participantCell(tx, id, kinds) {
   if (outcome) return cellOf(tx, outcome, causeOfOutcome(tx, id, outcome));
   const prepared = kinds.findLast(kind => kind === 'precommit' || kind === 'preabort');
   if (prepared) return cellOf(tx, prepared, {key: tx.moment.state(id).election ? 'took-over' : `got-${prepared}`});
-  const isCrashed = tx.moment.view.nodes[id].status === 'crashed'; // it takes its locks again when it restarts
+  // A crashed node has no locks in its state, but takes them again when it restarts.
+  const isCrashed = tx.moment.view.nodes[id].status === 'crashed';
   if (kinds.includes('yes')) return cellOf(tx, holder || isCrashed ? 'locked' : 'waiting', {key: 'yes'});
   if (holder && holder !== tx.txn) return cellOf(tx, 'locked', {key: 'earlier', decides: tx.isQueued(id)});
   return cellOf(tx, 'idle', refusing ? {key: 'refusing'} : null);
 }
 
-/** The coins that an account has, and those that a transfer is moving. Any amount is at least one coin.
+/** Returns the coins to draw for an account: its balance, and the money that a transfer has locked, will bring or has lost.
+ * Any amount above zero gets at least one coin.
  * @param {Account} account @param {number} worth of a coin @returns {Coin[]} */
 function coinsOf({balance, doubt, unpaid}, worth) {
   const count = (/** @type {number} */ amount) => (amount > 0 ? Math.max(1, Math.round(amount / worth)) : 0);
@@ -172,7 +180,8 @@ function coinsOf({balance, doubt, unpaid}, worth) {
   return [...Array(Math.min(owned, MOST_COINS - shown.length)).fill('owned'), ...shown];
 }
 
-/** The participants that cannot go on without the coordinator. In 3PC they have a time-out, unless they are blocked.
+/** Returns a waiting line to the coordinator from each participant in doubt that cannot go on without it. In 3PC only
+ * blocked participants get one, because the others can time out.
  * @param {Transaction} tx @returns {NonNullable<Shelves['waits']>} */
 function inDoubt({moment, coordinator, hasThreePhases}) {
   const waiting = moment.up.filter(id => {
@@ -184,7 +193,8 @@ function inDoubt({moment, coordinator, hasThreePhases}) {
   return waiting.map((from, i) => ({from, to: coordinator, ...(i === 0 && {words})}));
 }
 
-/** The clients whose transfers wait for another one's lock. @param {Transaction} tx @returns {NonNullable<Shelves['waits']>} */
+/** Returns a waiting line from each client whose transfer is queued behind a lock to the participant that has the lock.
+ * @param {Transaction} tx @returns {NonNullable<Shelves['waits']>} */
 function behindLocks({moment, coordinator}) {
   const {transactions = {}} = moment.state(coordinator);
   const isOf = (/** @type {string} */ client) => (/** @type {Fields} */ work) =>

@@ -181,8 +181,10 @@ function informing(it) {
   return cue(replies[0] ?? learned, 'decision', 'commit.informs', params, flying(replies));
 }
 
-/** The picture rests on the acknowledgements of preCommit, so that one can be lost. Those that go to a crashed coordinator
- * decide nothing, and an interrupted wave has had its sentence. @param {Transaction} it @returns {Cue[]} */
+/** Returns the cue for the acknowledgements of preCommit. It pauses the picture while they are in flight, so that the
+ * viewer can drop one. There is no cue for acknowledgements to a crashed coordinator, which decide nothing, or if some were
+ * already in flight before the action, because the previous story has described those.
+ * @param {Transaction} it @returns {Cue[]} */
 function acknowledging(it) {
   const {run, coordinator, participants} = it;
   if (!run.lens.described.options?.termination || run.before.flying.some(({type}) => type === 'Ack')) return [];

@@ -5,7 +5,8 @@ import {isSameRequest} from '../stories/cues.js';
 
 /** @import {Log} from '../shared/leaders/entries.js' */
 
-/** The delays with which a rival's request may find the next leader, the shortest first. */
+/** The delays to try for a competing client's request, so that it arrives once the next leader is elected. Shortest
+ * first. */
 const RIVAL_DELAYS = ['400ms', '800ms'];
 
 /** @param {any} value of a slot @param {import('../../types.js').Fields} op */

@@ -9,7 +9,8 @@ import {SLOTS} from './log.js';
 /** @import {Moment} from '../shared/boards/moment.js' */
 /** @import {Plot, Shelves} from '../shared/shelf-types.js' */
 
-/** A value stays the same entry under a higher ballot. @param {number} slot @param {Fields|null} value */
+/** Returns a key that is equal for all copies of a value in a slot. It leaves out the ballot, because a value that is
+ * proposed again under a higher ballot is still the same entry. @param {number} slot @param {Fields|null} value */
 const identityOf = (slot, value) => `${slot} ${value?.client} ${value?.serial} ${Boolean(value?.again)}`;
 
 /** @type {import('../shared/leaders/holdings.js').LogKind} */
@@ -39,7 +40,8 @@ const MULTI_PAXOS = {
 /** @param {Moment} moment @param {Plot} plot */
 export const shelves = (moment, plot) => new LogShelves(moment, plot, MULTI_PAXOS).shelves();
 
-/** An Accept carries its value, a Promise what its sender has accepted, and a Learn what is chosen.
+/** Returns the cell that is drawn on a message in flight: the value of an Accept, an accepted value that a Promise reports,
+ * or a chosen value in a Learn. Other messages get null.
  * @param {Message} message @param {Shelves} shown @param {Moment} moment */
 export function cargo(message, shown, moment) {
   const {type, fields} = message;

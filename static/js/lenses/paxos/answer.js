@@ -16,7 +16,8 @@ import {VALUES} from './tones.js';
 /** @import {Histories} from '../shared/conclusions/majorities.js' */
 /** @import {Survival} from '../shared/conclusions/survival.js' */
 
-/** A write is a `value` in a `decree`. @type {Histories} */
+/** How the majority rule (majorities.js) reads the acceptors of Paxos. A write is identified by its `value` and `decree`.
+ * @type {Histories} */
 export const ACCEPTORS = {
   era: 'ballot',
   historyOf({accepted}, {value, decree}) {
@@ -41,8 +42,8 @@ export function isUsual(scene) {
 /** A proposer that has crashed may be the only one that has begun it. @param {Scene} scene */
 export const latestDecree = scene => Math.max(...scene.members.map(id => decreeOf(scene.state(id).promised)));
 
-/** What the acceptors of the latest instance hold once the messages in flight have arrived, the highest ballot first.
- * @param {Scene} scene @returns {{id: string, ballot: any, value: string}[]} */
+/** Returns the proposals that the acceptors of the latest instance will have accepted once the messages in flight have
+ * arrived, the highest ballot first. @param {Scene} scene @returns {{id: string, ballot: any, value: string}[]} */
 function reportsIn(scene) {
   const [decree, stateOf] = [latestDecree(scene), afterArrival(ACCEPTORS, scene)];
   const reports = ranked(ACCEPTORS, {decree}, scene.members, stateOf).filter(({rank: [round]}) => round);
@@ -55,8 +56,9 @@ const proposalsIn = scene => [
   ...inFlight(scene, 'ClientRequest').map(m => ({node: m.dst, value: m.fields.command.value})),
 ];
 
-/** About the value with the highest ballot that a majority could hear before or after the action, unless a server of the majority knows the choice.
- * @param {Experiment} experiment @returns {Survival|null} */
+/** Predicts whether a value survives the action. The value is the one with the highest ballot among the servers that formed
+ * a majority before or after the action. Returns null if there is nothing to predict, for example because a server of the
+ * majority has already learned the chosen value. @param {Experiment} experiment @returns {Survival|null} */
 function answer(experiment) {
   const {after: scene, faults, timers, lens} = experiment;
   const {side, isMajority, counts} = majorityIn(scene);
@@ -84,7 +86,8 @@ function answer(experiment) {
   return withProposer({...found, rivals: on => rivalsOf(scene, found, on)}, scene);
 }
 
-/** A proposer counts its own promise, so it keeps a value that it has, unless another has a higher ballot.
+/** Turns the prediction “either” into “yes” if the competing proposer has itself accepted the value, and no server has a
+ * different value with a higher ballot. A proposer always counts its own promise, so it must then adopt the value.
  * @param {Survival} found @param {Scene} scene @returns {Survival} */
 function withProposer(found, scene) {
   const {truth, params, ranking} = found;
@@ -94,7 +97,9 @@ function withProposer(found, scene) {
   return {...found, truth: 'yes', reason: 'proposer', assumes: isStored ? undefined : 'copies'};
 }
 
-/** Another value, from a server that is heard in every ending. Its Prepare must not overtake the value on the way to an acceptor.
+/** Returns the commands that propose another value. The proposer is the server with the oldest history, which need not be
+ * silenced for either ending. Its Prepare is delayed to acceptors that the first value has yet to reach, so that it does
+ * not overtake that value.
  * @param {Scene} scene @param {Survival} found @param {string} on the end of a command that names the service */
 function rivalsOf(scene, {free: {servers}, params}, on) {
   const [{id: server}] = servers;
@@ -106,7 +111,8 @@ function rivalsOf(scene, {free: {servers}, params}, on) {
   return [[proposal, ...awaiting.map(({id}) => `delay Prepare ${server} -> ${id}${on} 20ms`)]];
 }
 
-/** No rule decides a duel in phase 1. The value of a lone proposer that crashes then is lost.
+/** Returns the prediction while no acceptor has accepted a value, or null. If two proposers compete in phase 1, the winner
+ * cannot be predicted. If the only proposer has crashed in phase 1, its value is lost.
  * @param {Experiment} experiment @param {number} decree @returns {Survival|null} */
 function ofUnaccepted(experiment, decree) {
   const {before, after: scene, faults} = experiment;

@@ -182,7 +182,8 @@ function foot(moment, poll, hasGap) {
   };
 }
 
-/** Whose report has bound a proposer, for a screen reader. @param {Moment} moment @param {Poll} poll */
+/** Returns a line for screen readers that names the acceptor whose reported value a proposer had to adopt, if there is one.
+ * @param {Moment} moment @param {Poll} poll */
 function adoption(moment, poll) {
   const {ballot, value, wanted} = poll;
   const [source] = reporters(poll);

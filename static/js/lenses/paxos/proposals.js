@@ -23,15 +23,16 @@ function rivalsIn(scene, [first, second]) {
   return {first, wanted: scene.state(first).wanted, second, other: scene.state(second).wanted};
 }
 
-/** Whether either of two proposers could have won: both reach a majority, and no value was there before.
- * @param {Experiment['scene']} scene @param {string[]} nodes */
+/** Whether either of two proposers could win: both reach a majority, no acceptor has accepted a value, and no network rule
+ * is set. @param {Experiment['scene']} scene @param {string[]} nodes */
 function isRace(scene, nodes) {
   const acceptors = acceptorsOf(scene);
   const isFree = latestIn(scene).acceptors.every(({s}) => !s.accepted) && !scene.view.network.rules.length;
   return isFree && nodes.every(node => scene.reach(node, acceptors).length >= majority(acceptors));
 }
 
-/** The words about a duel that an action begins or hits, without the value that is chosen. @param {Experiment} experiment */
+/** Returns the key and parameters of the text about two proposers that compete with different values just after an action,
+ * or null if there are not exactly two. The text does not say which value is chosen. @param {Experiment} experiment */
 export function duelIn(experiment) {
   const {after, asks, isTimeout} = experiment;
   const nodes = after.up.filter(id => after.state(id).phase !== 'idle' && after.state(id).wanted);
@@ -98,8 +99,8 @@ function whatIsLeft(experiment) {
   return whatWorksAndLags(experiment, at => unaware(at) ?? undecided(at));
 }
 
-/** Whether a rival that will hear of the winner's choice still tries a ballot of its own. A duel ends when it has heard.
- * @param {Experiment['scene']} scene @param {string} winner @param {string[]} proposers */
+/** Whether another proposer that can hear the winner is still working on its own ballot. A duel is over only when the loser
+ * has learned the chosen value. @param {Experiment['scene']} scene @param {string} winner @param {string[]} proposers */
 const isRivalAtWork = (scene, winner, proposers) =>
   scene.up.includes(winner) &&
   scene.reachFreely(winner, proposers).some(id => id !== winner && scene.state(id).phase !== 'idle');

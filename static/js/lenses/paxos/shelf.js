@@ -13,7 +13,7 @@ import {reporters} from './wishes.js';
 /** @import {Cargo, Cell, Plot, Shelf, Shelves} from '../shared/shelf-types.js' */
 /** @import {Ballot, Poll} from './ballots.js' */
 
-/** The part of a shelf that its ballot takes. The rest is its value's. */
+/** The share of a shelf's width that the ballot's cell takes. The value's cell takes the rest. */
 const BALLOT_SHARE = 0.4;
 
 /** @param {Ballot} ballot @param {string} value */
@@ -27,22 +27,23 @@ export function shelves(moment, plot) {
   const ids = [...(decided ? [decided.ballot.node] : []), ...moment.up, ...moment.members];
   const cell = ids.map(id => servers[id]?.cells[1]).find(one => one?.look === 'solid');
   if (cell) cell.verdict = moment.i18n.t('board.paxos.chosen.short');
-  // Without it, a later instance's value would seem to replace one that is chosen.
+  // Name the instance. Otherwise a later instance's value would seem to replace a value that is already chosen.
   const remark = instance.decree ? moment.i18n.t('board.paxos.decree', {decree: instance.decree + 1}) : undefined;
   return {servers, hasLabels: true, remark};
 }
 
-/** An Accept carries its proposal. @param {Message} message @returns {Cargo|null} */
+/** Returns the cell that is drawn on an Accept in flight, with its ballot and value. Other messages get null.
+ * @param {Message} message @returns {Cargo|null} */
 export function cargo({type, fields: {ballot, value}}) {
   if (type !== 'Accept') return null;
   return {cell: {key: 'accepted', text: proposalText(ballot, value), look: 'dashed', tone: toneOf(value)}};
 }
 
-/** The latest instance of Paxos at one moment of a story. */
+/** Builds the shelves for the latest instance of Paxos, at one moment of a story. */
 class Instance {
   /** @param {Moment} moment @param {Plot} plot */
   constructor(moment, {opening, told, topics = []}) {
-    /** Whether each server says what it has learned. */
+    /** Whether the line beside each server shows the value that it has learned. */
     this.saysLearned = topics.includes('state');
     this.moment = moment;
     this.decree = presentDecree(moment);
@@ -50,13 +51,14 @@ class Instance {
     this.opening = opening && new Scene(opening, moment.lens);
     this.pointed = told.at(-1)?.narration.cells ?? [];
     const {ending, truth, holders = []} = told.at(-1)?.narration.params ?? {};
-    /** The acceptors on which it depends whether a value is chosen, where the story ends with that open. @type {string[]} */
+    /** If the story ends before it is certain that a value will be chosen, the acceptors on which that depends.
+     * @type {string[]} */
     this.deciders = ending === 'open' && truth === 'either' ? holders : [];
     const polls = pollsOf(moment);
     const need = moment.lens.majority(this.acceptors.length);
-    /** The ballots whose proposers have heard a majority accept. */
+    /** The ballots that a majority has accepted, as far as their proposers have heard. */
     this.chosen = polls.filter(poll => poll.learned || poll.acceptances.size >= need);
-    /** The latest ballot of this story whose proposer had to take a reported value. */
+    /** The latest ballot of this story whose proposer had to adopt a value that an acceptor reported in its promise. */
     this.adopting = polls.findLast(({choice, ballot}) => choice === 'adopt' && !this.wasOver(ballot));
   }
 
@@ -65,11 +67,12 @@ class Instance {
     return this.moment.i18n.t(`shelf.paxos.${key}`, params);
   }
 
-  /** Whether its proposer had ended a ballot before the latest action. @param {Ballot} ballot */
+  /** Whether a ballot's proposer had already finished or abandoned it when the story began. @param {Ballot} ballot */
   wasOver(ballot) {
     const s = this.opening?.state(ballot.node);
     if (!s?.ballot) return false;
-    const latest = s.ballot.round ? s.ballot : {...s.promised, round: s.round, node: ballot.node}; // a crash keeps only the round
+    // After a crash, a proposer remembers only its last round.
+    const latest = s.ballot.round ? s.ballot : {...s.promised, round: s.round, node: ballot.node};
     return (
       compare(ballot, latest) < 0 ||
       (compare(ballot, latest) === 0 && !['prepare', 'accept', 'backing-off'].includes(s.phase))
@@ -84,7 +87,9 @@ class Instance {
     return {cells, role: this.roleOf(id), ...(isProposing && {flag: this.flagOf(s), votes: votesOf(s)})};
   }
 
-  /** The instance of a server that is behind, and else the roles of one that does not play all three. @param {string} id */
+  /** Returns the line of text beside a server. That is the value that it has learned, if a lesson asks for that; or its
+   * instance, if it is still in an earlier one; or its roles, unless it is proposer, acceptor and learner at once.
+   * @param {string} id */
   roleOf(id) {
     const {i18n, lens} = this.moment;
     const {promised, accepted, learned} = this.moment.state(id);
@@ -99,14 +104,16 @@ class Instance {
       : [];
   }
 
-  /** Whether the sentence points at what a server has done in a ballot. An author names a ballot without its instance.
-   * @param {string} id @param {Ballot} ballot */
+  /** Whether the current sentence points at this server's cell for this ballot. An author's pointer names the ballot
+   * without the number of its instance, so both spellings are tried. @param {string} id @param {Ballot} ballot */
   isPointedAt(id, ballot) {
     const names = [shortText(ballot), `${decreeOf(ballot)} ${shortText(ballot)}`];
     return this.pointed.some(([node, column]) => node === id && names.includes(column));
   }
 
-  /** A promise decides while the refusal that it causes is on its way. @param {string} id @returns {Cell} */
+  /** Returns the cell with the ballot that an acceptor has promised. It is outlined while a Nack from this acceptor is in
+   * flight, because the promise caused that refusal, or while the sentence points at it.
+   * @param {string} id @returns {Cell} */
   promisedCell(id) {
     const {promised, accepted} = this.moment.state(id);
     const cell = ballotCell('promised', this.say('promised'), promised);
@@ -134,7 +141,8 @@ class Instance {
     return {...cell, text, look: isChosen ? 'solid' : 'dashed', tone: toneOf(value), decides, ...remark};
   }
 
-  /** The acceptor whose report has bound a proposer keeps a note of it, also after it accepts again.
+  /** Returns the note “had …” for the acceptor whose reported value a proposer had to adopt, and nothing for other
+   * acceptors. The note stays after the acceptor has accepted a newer proposal.
    * @param {string} id @returns {Partial<Cell>} */
   reportOf(id) {
     if (!this.adopting || reporters(this.adopting)[0] !== id) return {};
@@ -144,7 +152,8 @@ class Instance {
     return {note, ...(ballot.round === round && ballot.node === node && {decides: true})};
   }
 
-  /** A server that is no acceptor has its own ballot, and what it has learned. @param {Fields} s @returns {Cell[]} */
+  /** Returns the cells of a server that is not an acceptor: its own ballot, and the value that it has learned.
+   * @param {Fields} s @returns {Cell[]} */
   otherCells({ballot, promised, learned}) {
     const cell = valueCell('learned', this.say('learned'));
     const look = decreeOf(promised) === this.decree ? 'solid' : 'pale';
@@ -177,7 +186,8 @@ const ballotCell = (key, label, ballot) => ({
 /** @param {string} key @param {string} label @returns {Cell} */
 const valueCell = (key, label) => ({key, label, share: 1 - BALLOT_SHARE, text: '', look: 'empty'});
 
-/** The answers that a proposer has counted in its present phase. One that has lost has none. @param {Fields} s */
+/** Returns how many promises or acceptances a proposer has counted in its current phase, or 0 if its ballot has lost.
+ * @param {Fields} s */
 function votesOf({phase, ballot, promises, acceptances, value, learned}) {
   if (phase === 'prepare') return Object.keys(promises).length;
   if (phase === 'backing-off' || (phase === 'idle' && learned !== value)) return 0;

@@ -1,4 +1,5 @@
-/** The story of one decree in Paxos. It follows the ballot that will be chosen, and what a rival does meanwhile. */
+/** The story of one decree in Paxos. It follows the ballot whose value will be chosen, and what a competing proposer
+ * does meanwhile. */
 
 import {compare, decreeOf} from '../shared/ballot-order.js';
 import {promisesTo} from '../shared/leaders/elections.js';
@@ -201,7 +202,8 @@ function givingUp(run, chosen) {
     : [];
 }
 
-/** A rival that was outbid tries again, too late: its higher ballot can only propose the value that is chosen.
+/** Returns the cues for an outbid proposer that tries again too late: with its higher ballot it can only propose the value
+ * that is already chosen.
  * @param {Run} run @param {Applied|undefined} own the beginning of the ballot that wins @param {Applied} chosen @returns {Cue[]} */
 function retrying(run, own, chosen) {
   const isRetry = (/** @type {Applied} */ {node, time, data}) =>
@@ -252,7 +254,8 @@ function briefPhaseOne(run, picked, slots) {
   return cue(picked, 'promise', `paxos.promised.${report ? 'reported' : 'without'}`, params, {slots, isBrief: true});
 }
 
-/** The majority whose promises have decided what a proposer may propose. @param {Applied|undefined} picked @returns {Partial<Cue>} */
+/** Returns the band that the picture draws around the majority whose promises decided which value a proposer may propose.
+ * @param {Applied|undefined} picked @returns {Partial<Cue>} */
 const bandOfPromises = picked =>
   picked?.data.quorum.length > 1
     ? {band: {label: 'beat.slots.promises', node: picked?.node ?? '', members: picked?.data.quorum}}

@@ -1,16 +1,20 @@
-/** The values that Paxos's buttons propose, and the tone in which a shelf shows any value. */
+/** The values that the buttons of Paxos propose, which are names of colours, and the colour in which a shelf draws a
+ * value. */
 
 import {namedHue} from '../values.js';
 
 /** @import {Tone} from '../shared/shelf-types.js' */
 
-/** Each is drawn in the colour that it names. Red and green are no values, because they mean loss and agreement. */
+/** Each value is drawn in the colour that it names. Red and green are not used, because in the picture they mean loss
+ * and agreement. */
 export const VALUES = ['purple', 'blue', 'orange', 'navy'];
 
 /** @type {Record<string, Tone>} */
 const TONES = {discover: 'purple', forward: 'blue', append: 'stake'};
 
-/** A value that names another colour is drawn in ink, so that no tone contradicts its word. @param {string} value @returns {Tone} */
+/** Returns the colour in which a value is drawn. A value that names a colour which shelves lack, such as “red”, gets the
+ * plain text colour, so that its colour does not contradict it. Any other text gets purple or blue.
+ * @param {string} value @returns {Tone} */
 export function toneOf(value) {
   const hue = namedHue(value);
   if (hue) return TONES[hue] ?? 'ink';

@@ -1,4 +1,4 @@
-/** Which promises made a proposer of Paxos propose something else than it wanted. */
+/** Finds the promises that forced a Paxos proposer to propose a value other than its own. */
 
 import {compare} from '../shared/ballot-order.js';
 

@@ -1,4 +1,4 @@
-/** Raft's shelves: the same three indices of every log. */
+/** Raft's shelves, which show the entries at the same three indices of every server's log. */
 
 import {LogShelves, logCargo, rolePhrase} from '../shared/leaders/shelves.js';
 import {RAFT_LOG} from './log.js';
@@ -8,7 +8,8 @@ import {RAFT_LOG} from './log.js';
 /** @import {Scene} from '../shared/scene.js' */
 /** @import {Phrase, Plot, Shelves} from '../shared/shelf-types.js' */
 
-/** Following is not worth a word. A follower's term is, while a leader runs and not all are in its term.
+/** Returns the line of text beside a server, such as “leader · term 2”. A follower's line is empty, except that it shows
+ * the follower's term while a running leader has a different term.
  * @param {Scene} scene @param {string} id @param {I18n} i18n @returns {Phrase} */
 function role(scene, id, {t}) {
   const s = scene.state(id);
@@ -27,7 +28,8 @@ const RAFT = {
   role,
   votes: s => (s.role === 'follower' ? 0 : (s.votes?.length ?? 0)),
   reign: s => (s.role === 'leader' ? `${s.currentTerm}` : ''),
-  sources: (s, id, _, {era}) => (Number(era) < s.currentTerm ? [id] : []), // voters supply no entries
+  // In Raft, a leader gets no entries from its voters.
+  sources: (s, id, _, {era}) => (Number(era) < s.currentTerm ? [id] : []),
   words: {era: 'stage.era.term', position: 'stage.board.index', committed: 'board.shelf.committed'},
 };
 

@@ -38,15 +38,16 @@ export function story(run) {
   ];
 }
 
-/** The winner's candidacy, after the split vote to which its sentence refers. @param {Cue[]} cues @param {Applied} won */
+/** Returns the cue for the winner's request for votes. If its sentence says that the winner tries again, the cue for the
+ * split vote comes before it. @param {Cue[]} cues @param {Applied} won */
 function splitAndCandidacy(cues, won) {
   const candidacy = candidacyOf(cues, won);
   const followsSplit = candidacy.some(({key}) => key.endsWith('.again'));
   return [...cues.filter(({phase}) => followsSplit && phase === 'split').slice(0, 1), ...candidacy];
 }
 
-/** The uncommitted write of an earlier term that a message brings along with its sender's no-op.
- * @param {Pick<Sent, 'fields'>} message @returns {Fields|undefined} */
+/** Returns the uncommitted write of an earlier term that an AppendEntries carries together with the new leader's no-op, if
+ * there is one. @param {Pick<Sent, 'fields'>} message @returns {Fields|undefined} */
 function olderWriteIn({fields: {entries, term, prevLogIndex, leaderCommit}}) {
   if (!entries?.some((/** @type {Fields} */ it) => it.term === term && !it.command)) return undefined;
   return /** @type {Fields[]} */ (entries)
@@ -54,7 +55,8 @@ function olderWriteIn({fields: {entries, term, prevLogIndex, leaderCommit}}) {
     .findLast(it => it.term < term && it.op?.op === 'put' && it.index > leaderCommit);
 }
 
-/** A new leader copies a write that it has brought along to those that lack it. @param {Run} run @returns {Cue[]} */
+/** Returns the cue for a new leader that copies an uncommitted write of an earlier term to the followers that lack it.
+ * @param {Run} run @returns {Cue[]} */
 function handingOn(run) {
   const copies = run.sent.filter(olderWriteIn);
   const [first] = copies;

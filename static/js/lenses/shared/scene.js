@@ -32,7 +32,7 @@ export class Scene {
     return this.view.nodes[id]?.services[this.lens.service]?.state ?? {};
   }
 
-  /** Before a run's first event, a server's state is empty. @param {string} id */
+  /** Whether a server has a state yet. It has none before the run's first event. @param {string} id */
   hasStarted(id) {
     return Object.keys(this.state(id)).length > 0;
   }

@@ -1,28 +1,31 @@
-/** What each server holds, as plain data. A lens's `shelves` returns it, and figure/ring draws it beside the discs.
- * Texts are in the reader's language. */
+/** The types of shelves, which show what each server holds. A lens's `shelves` returns this plain data, and figure/ring
+ * draws it beside the servers' discs. Texts are in the reader's language. */
 
 /** @import {View} from '../../types.js' */
 /** @import {Narration} from '../../figure/story/types.js' */
 /** @import {Named} from './stake-types.js' */
 
-/** Each colour has one meaning. `stake` is orange, `good` is agreement, and `bad` is loss or refusal. `purple` and `blue` only
- * tell values apart. @typedef {'ink'|'muted'|'stake'|'good'|'bad'|'purple'|'blue'} Tone */
+/** A colour, named by its meaning. `stake` (orange) marks the write or lock that the story is about, `good` agreement, and
+ * `bad` loss or refusal. `purple` and `blue` only tell values apart.
+ * @typedef {'ink'|'muted'|'stake'|'good'|'bad'|'purple'|'blue'} Tone */
 
 /** One line of text. A part with a tone is bold, and the others are grey. @typedef {{text: string, tone?: Tone}[]} Phrase */
 
 /**
  * One thing that a server holds.
  * @typedef {object} Cell
- * @property {string} key the key of the board's column that shows the same thing. In a log, that is the position as a string
+ * @property {string} key the key of the board's column that shows the same thing. In a log, that is the position as a
+ *   string
  * @property {string} text the drawing shortens it in the middle if it does not fit
- * @property {'solid'|'pale'|'dashed'|'outline'|'bare'|'empty'} look the story's entry, committed or chosen; another committed
- *   entry; not committed yet; a state; a number without a box; nothing
+ * @property {'solid'|'pale'|'dashed'|'outline'|'bare'|'empty'} look `solid` for the story's entry once it is committed or
+ *   chosen, `pale` for other committed entries, `dashed` for uncommitted ones, `outline` for a state, `bare` for a number
+ *   without a box
  * @property {Tone} [tone] `ink` if absent
  * @property {number} [share] its part of the shelf's width, from 0 to 1. Cells without one are equally wide
  * @property {string} [label] over the cell, such as “last zxid” or “voted yes”
  * @property {string} [foot] under the cell, such as “term 2”. A note, a verdict or a discarded entry takes its place
  * @property {'lock'|'alarm'} [icon] a padlock before the text, or an alarm clock before the label
- * @property {boolean} [decides] whether it is the deciding fact, which gets a bold outline
+ * @property {boolean} [decides] whether the cell shows the fact that decides the outcome. It then gets a bold outline
  * @property {string} [note] bold words under the cell, such as “had it”
  * @property {string} [verdict] a pill under the cell, such as “committed”. At most one cell of a picture has one
  * @property {{text: string, tone: Tone, why: string}} [discarded] the entry that was removed from this position. It is struck out
@@ -35,13 +38,15 @@
  * @property {Cell[]} [log] the cells for *Line up*, one for each of the picture's `columns`. Without it, `cells` are lined up
  * @property {Phrase} role such as “leader · term 2”, or empty. The picture itself adds “crashed”, “paused” and “not heard”
  * @property {boolean} [hasCrown]
- * @property {number} [votes] how many servers are for it, itself included. They fill its rim
- * @property {{text: string, tone: Tone, label: string, dropped?: {text: string, tone: Tone}}} [flag] what it proposes, in place
- *   of the role, and the value that it has had to give up
+ * @property {number} [votes] how many servers support this server, itself included. The count is drawn on its disc's rim
+ * @property {{text: string, tone: Tone, label: string, dropped?: {text: string, tone: Tone}}} [flag] a proposer's proposal,
+ *   shown in place of the role. `dropped` is the value that it wanted and had to give up
  * @property {Coin[]} [coins] its account, in at most ten coins under the shelf
  */
 
-/** In the account; in it, but locked; on its way to it; never arrived. @typedef {'owned'|'locked'|'due'|'missing'} Coin */
+/** One coin of an account. It is `owned`, `locked` by a transfer that would take it away, `due` from a transfer in
+ * progress, or `missing` because it left the other account and never arrived.
+ * @typedef {'owned'|'locked'|'due'|'missing'} Coin */
 
 /**
  * @typedef {object} Shelves
@@ -52,21 +57,23 @@
  * @property {string} [committed] the word for the line that follows each whole log's last committed entry
  * @property {{text: string}} [imbalance] money that is in no account, or in both, such as “1000 lost”
  * @property {string} [remark] one line about the whole cluster, such as “2 of 5 voters up”
- * @property {{from: string, to: string, words?: string}[]} [waits] who can do nothing without whom. A dotted line joins them
+ * @property {{from: string, to: string, words?: string}[]} [waits] each node or client `from` that is blocked until `to`
+ *   acts. A dotted line joins the two
  */
 
 /**
- * What a lens gets besides the moment. A shelf may choose its positions by the story's end, but it shows only the present.
+ * What a lens knows about the story when it builds shelves. It may use the story's end to choose which positions to show,
+ * but the cells show only the present.
  * @typedef {object} Plot
- * @property {Named} named what the present sentence names as at stake
+ * @property {Named} named the write or transaction that the current sentence is about
  * @property {View|null} opening the cluster just after the latest action, if the page has that
- * @property {string[]} [topics] the side facts that a lesson's step or a scenario's sentence asks for
+ * @property {string[]} [topics] the additional facts that a lesson's step or a scenario's sentence asks for, such as `era`
  * @property {View|null} ending the cluster at the story's end, if the page knows that
  * @property {{narration: Narration, before: View|null}[]} told the story's sentences up to the present one, each with the cluster
  *   just before it. Empty between stories
  */
 
-/** The entry or value that a message carries from its sender's shelf to its receiver's. `cell.key` is its place on both.
- * @typedef {{cell: Cell}} Cargo */
+/** The entry or value that is drawn on a message as it flies from its sender's shelf to its receiver's. `cell.key` says
+ * which cell of the two shelves it leaves and reaches. @typedef {{cell: Cell}} Cargo */
 
 export {};

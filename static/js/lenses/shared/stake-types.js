@@ -1,4 +1,5 @@
-/** The thing at stake, and what each server has of it: plain data, from which shelves of logs are made. */
+/** The types for the write that a story is about (the write *at stake*), and for what each server has of it. The shelves
+ * of logs are built from this plain data. */
 
 /** @import {Fields, View} from '../../types.js' */
 

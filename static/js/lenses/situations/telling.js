@@ -42,9 +42,10 @@ export const withTopic = (topic, told) => ({...told, topic});
 /** A situation with which an operation has ended. @param {Told} told @returns {Told} */
 export const result = told => ({...told, isResult: true});
 
-/** Adds who is left of a quorum. The ring draws a band around a `majority`. @template {object} T @param {T} sentence
- * @param {string} label which quorum @param {number} need @param {string[]} left
- * @param {string} [node] the one of them that counts */
+/** Returns the sentence with a tally (`slots`) of the nodes that are still available for a quorum. If the label is
+ * `majority`, the picture draws a band around them.
+ * @template {object} T @param {T} sentence @param {string} label the kind of quorum @param {number} need
+ * @param {string[]} left the available nodes @param {string} [node] the node at which the tally is shown */
 export function withSlots(sentence, label, need, left, node = left[0]) {
   /** @type {[string, number][]} */ const names = [...new Set([node, ...left])].map(id => [id, 0]);
   return {...sentence, slots: {label: `beat.slots.${label}`, node, need, names}};

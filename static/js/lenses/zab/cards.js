@@ -1,4 +1,5 @@
-/** For a screen reader: a looking server's vote and why, and then how far it has come through the phases. */
+/** Describes ZAB's election for screen readers: whom a LOOKING server votes for and why, and after the vote, which phase
+ * a server has completed. */
 
 import {zxidText} from '../shared/zxids.js';
 import {hasSaved, voteOf} from './phases.js';
@@ -13,7 +14,8 @@ const FIELDS = ['epoch', 'zxid', 'id'],
 /** What a vote says, in the order in which it is compared. @param {Fields} vote or a notification @returns {string[]} */
 const cardOf = ({peerEpoch, zxid, leader}) => [String(peerEpoch), zxidText(zxid), leader];
 
-/** The board with a line for each running server that does not serve. @param {Board} board @param {Moment} moment @returns {Board} */
+/** Returns the board with a line for screen readers about each running server that is not yet in the broadcast phase.
+ * @param {Board} board @param {Moment} moment @returns {Board} */
 export function withCards(board, moment) {
   const lines = board.rows.map(({id}) => [id, markOf(moment, id)]).filter(([, said]) => said);
   return {...board, spoken: lines.map(line => line.join(': '))};
@@ -27,7 +29,8 @@ function markOf(moment, id) {
   return s.role === 'looking' ? card(moment, id) : way(moment, id);
 }
 
-/** The first field in which the vote differs from the server's own decides. @param {Moment} moment @param {string} id */
+/** Describes a server's vote. If it votes for a better candidate than itself, the text also names the deciding field: the
+ * first of epoch, zxid and id in which the two differ. @param {Moment} moment @param {string} id */
 function card(moment, id) {
   const {t} = moment.i18n;
   const vote = voteOf(moment, id);
@@ -44,8 +47,8 @@ function card(moment, id) {
   return [t('board.zab.card.said', {epoch, zxid, node}), reason].filter(Boolean).join('; ');
 }
 
-/** The last phase that a server has completed. A leader has the history as soon as a majority has accepted its epoch.
- * @param {Moment} moment @param {string} id */
+/** Describes the last phase that a server has completed. A leader counts as synchronised as soon as a majority has accepted
+ * its epoch, because it already has the history. @param {Moment} moment @param {string} id */
 function way(moment, id) {
   const {t} = moment.i18n;
   const s = moment.state(id);

@@ -5,8 +5,9 @@ import {epochOf} from '../shared/zxids.js';
 /** @import {Fields} from '../../types.js' */
 /** @import {Log} from '../shared/leaders/entries.js' */
 
-/** A new leader's SNAP can hold entries that are not committed yet. One that ends in a later epoch does not tell.
- * @param {Fields} s @param {{place: number}} entry */
+/** Whether a server has an entry, in its log or in its snapshot. Snapshots count because a new leader's SNAP can hold
+ * entries that are not committed yet. A snapshot that ends in a later epoch does not count, because it may have skipped the
+ * entry. @param {Fields} s @param {{place: number}} entry */
 const has = ({log, snapshot}, {place}) =>
   log.some((/** @type {Fields} */ it) => it.zxid === place) ||
   (place <= snapshot?.zxid && epochOf(snapshot.zxid) === epochOf(place));
@@ -25,7 +26,8 @@ export const ZAB_LOG = {
   hasReplaced: () => false, // a zxid contains its epoch, so no later leader uses it again
 };
 
-/** NEWLEADER gives a follower the history with which its leader has begun the epoch.
+/** Returns a server's state after a message has arrived, as far as its history is concerned. NEWLEADER gives a follower the
+ * history with which its leader began the epoch.
  * @type {import('../shared/conclusions/majorities.js').Histories['receive']} */
 function receive(s, {type, src, fields}, scene) {
   const link = s.links[src];

@@ -1,4 +1,5 @@
-/** ZAB's shelves: in an election each server's last zxid, myid and vote, and otherwise the same three positions of every log. */
+/** ZAB's shelves. During an election they show each server's last zxid, myid and vote. Otherwise they show the same
+ * three positions of every log. */
 
 import {LogShelves, logCargo, rolePhrase} from '../shared/leaders/shelves.js';
 import {zxidText} from '../shared/zxids.js';
@@ -9,7 +10,8 @@ import {votersOf} from './situations.js';
 /** @import {Moment} from '../shared/boards/moment.js' */
 /** @import {Scene} from '../shared/scene.js' */
 /** @import {Cargo, Cell, Phrase, Plot, Shelf, Shelves} from '../shared/shelf-types.js' */
-/** What speaks for a candidate, in the order in which it is compared. @typedef {{epoch: number, zxid: number, myid: number}} Merits */
+/** The fields by which an election compares candidates, in the order of comparison.
+ * @typedef {{epoch: number, zxid: number, myid: number}} Merits */
 
 const MERITS = /** @type {const} */ (['epoch', 'zxid', 'myid']);
 
@@ -20,20 +22,22 @@ export function meritsOf(scene, id) {
   return {epoch: currentEpoch, zxid, myid: scene.members.indexOf(id) + 1};
 }
 
-/** The field by which one candidate beats another, if it does. @param {Merits} one @param {Merits} other */
+/** Returns the field by which candidate `one` beats `other`, or undefined if it does not beat it.
+ * @param {Merits} one @param {Merits} other */
 function decidingField(one, other) {
   const field = MERITS.find(name => one[name] !== other[name]);
   return field && one[field] > other[field] ? field : undefined;
 }
 
-/** A server votes until its leader begins to synchronise. @param {Fields} s */
+/** Whether a server still counts as voting. It does until its leader begins to synchronise it. @param {Fields} s */
 const isVoting = ({role, phase}) => role === 'looking' || phase === 'discovery';
 
 /** @param {Scene} scene @param {string} id */
 const voteOf = (scene, id) => (isVoting(scene.state(id)) ? scene.state(id).vote?.leader : scene.state(id).leaderId);
 
-/** A server that only has to find an established leader holds no election. Nor does one that cannot get a majority, while there
- * is a leader or a write to look at. @param {Moment} moment @param {boolean} hasStake */
+/** Whether the shelves show an election instead of the logs. They do if a running voter is voting and cannot reach an
+ * established leader. A voter that cannot reach a majority counts only if there is no leader and no write at stake, because
+ * those matter more. @param {Moment} moment @param {boolean} hasStake */
 function isElection(moment, hasStake) {
   const voters = votersOf(moment);
   const leaders = moment.up.filter(id => moment.state(id).role === 'leading' && !isVoting(moment.state(id)));
@@ -44,7 +48,8 @@ function isElection(moment, hasStake) {
   );
 }
 
-/** The state is always printed, as ZooKeeper spells it. The epoch stands with it on a leader, and wherever epochs differ.
+/** Returns the line of text beside a server: its state as ZooKeeper spells it, such as FOLLOWING. The epoch is added for a
+ * leader, and for any server whose epoch differs from that of a running server.
  * @param {Scene} scene @param {string} id @param {I18n} i18n @returns {Phrase} */
 function role(scene, id, {t}) {
   const {role: name, phase, currentEpoch} = scene.state(id);
@@ -71,13 +76,15 @@ const ZAB = {
   hasLabels: true,
 };
 
-/** The `leader` and the `node` that the present sentence compares, if it does. @param {LogShelves} story @returns {Fields} */
+/** Returns the parameters `leader` and `node` of the current sentence if it compares these two servers, and otherwise {}.
+ * @param {LogShelves} story @returns {Fields} */
 function comparedIn({told}) {
   const {cells, params} = told.at(-1) ?? {};
   return cells && params?.node && params.leader ? params : {};
 }
 
-/** The fields of a server that are outlined: the one that a sentence compares, or else those by which it has won votes.
+/** Returns the fields (epoch, zxid, myid) to outline on a server's shelf. If the sentence compares two servers, that is the
+ * winner's deciding field. Otherwise they are the fields by which this server beats those that vote for it.
  * @param {LogShelves} story @param {string} id @returns {(string|undefined)[]} */
 function decidingFields(story, id) {
   const {moment} = story;
@@ -121,14 +128,16 @@ function electionCells(story, id) {
   ];
 }
 
-/** Every server begins with its own vote, which is not worth a rim. @param {Fields} s @param {string} id */
+/** Returns the count of votes for a candidate's rim. A count of one is left out, because every server begins by voting for
+ * itself. @param {Fields} s @param {string} id */
 function votesCounted({role: name, vote, votes}, id) {
   const count =
     name === 'looking' && vote?.leader === id ? Object.values(votes).filter(it => it.leader === id).length : 0;
   return count > 1 ? {votes: count} : {};
 }
 
-/** An epoch has no cell, so it is bold where it decides. @param {LogShelves} story @param {string} id @returns {Shelf} */
+/** Returns a server's shelf during an election. The epoch has no cell to outline, so if it decides the election, it is
+ * printed in bold beside the server's state. @param {LogShelves} story @param {string} id @returns {Shelf} */
 function electionShelf(story, id) {
   const {moment, now} = story;
   const shelf = {...story.standing(id), cells: electionCells(story, id)};
@@ -146,7 +155,8 @@ export function shelves(moment, plot) {
   return {servers: Object.fromEntries(moment.members.map(id => [id, electionShelf(story, id)])), hasLabels: true};
 }
 
-/** A proposal carries its transaction. A candidate's notification carries its vote to those whom it beats.
+/** Returns the cell that is drawn on a message in flight, or null. A Proposal shows its transaction. A candidate's
+ * Notification shows its vote for itself, if it beats the receiver.
  * @param {Message} message @param {Shelves} shown @param {Moment} moment @returns {Cargo|null} */
 export function cargo(message, shown, moment) {
   const {type, src, dst, fields} = message;

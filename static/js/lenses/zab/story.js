@@ -49,7 +49,8 @@ export const elections = run => [
   ...everyElection(run, 'established', election, essential),
 ];
 
-/** Why the winner wins, how its history reaches the others, and that it leads only then. @param {Cue[]} cues of an election */
+/** Returns the cues of an election that even a short story keeps: why the winner wins, how its history reaches the others,
+ * and that it leads only after that. @param {Cue[]} cues of an election */
 const essential = cues =>
   ['beat.zab.better', 'beat.zab.syncs', 'conclusion.elected'].flatMap(start => {
     const steps = cues.filter(({key}) => key.startsWith(start));
@@ -135,7 +136,8 @@ function election(run, won) {
   ];
 }
 
-/** The vote is over, and the winner has no crown yet. @param {Run} run @param {Applied} won @returns {Cue[]} */
+/** Returns the cue for the moment at which the winner has a majority of votes, but is not yet established as leader.
+ * @param {Run} run @param {Applied} won @returns {Cue[]} */
 function voted(run, {node: leader, time}) {
   const over = run.by(leader, 'election-over', 0, time).at(-1);
   const members = over?.data.leader === leader ? over.data.quorum : [];
@@ -170,9 +172,9 @@ const failedElection = (run, won) =>
     ({node, time, data}) => node === won.node && !run.sceneAt(time).reach(node).includes(data.leader),
   );
 
-/** A vote moves to the winner, and what has decided that: the epoch, the last zxid or the id. One voter whose history is
- * older is told, if possible one whose id is higher, and then one whose history is the same.
- * @param {Run} run @param {Applied} won @param {number} since @returns {Cue[]} */
+/** Returns up to two cues in which a server changes its vote to the winner, each with the deciding field: epoch, last zxid
+ * or id. The first is about a voter with an older history, if possible one with a higher id than the winner. The second is
+ * about a voter with the same history. @param {Run} run @param {Applied} won @param {number} since @returns {Cue[]} */
 function comparison(run, won, since) {
   const {node: leader} = won;
   const reasonOf = (/** @type {{node: string, time: number}} */ {node, time}) => {

@@ -52,7 +52,7 @@
  * @property {boolean} [isNeeded] it is never folded
  */
 
-/** Words in one line, each with its colour. @typedef {{text: string, ink?: string}[]} Phrase */
+/** One line of text, in parts that can each have a colour. @typedef {{text: string, ink?: string}[]} Phrase */
 
 /**
  * @typedef {object} Row

@@ -15,11 +15,13 @@
  * @property {(s: Fields) => string[]} backers whose votes a candidate has collected
  * @property {boolean} [isOrdered] whether messages are delivered in the order of sending, so that a lost one stalls its link
  */
-/** The servers from the oldest history to the newest. Each from the `need`-th on is the newest of some majority.
+/** The servers, sorted from the oldest history to the newest, and the size `need` of a majority. Each server from the
+ * `need`-th on has the newest history in at least one majority, and so can decide.
  * @typedef {{servers: (History & {id: string})[], need: number}} Ranking */
 /** @typedef {'yes'|'no'|'either'} Truth */
 
-/** A request for votes, a vote and the first heartbeat take at most this long. So does any copy that no election can overtake. */
+/** The longest time that an election takes: a request for votes, a vote and the first heartbeat. A copy of a write that
+ * takes longer to arrive may be overtaken by an election. */
 export const ELECTION_US = 75_000;
 
 /** @param {History} a @param {History} b */
@@ -28,7 +30,9 @@ export function byRank({rank: a}, {rank: b}) {
   return i < 0 ? 0 : a[i] > b[i] ? 1 : -1;
 }
 
-/** Of equal histories, the first in `ids` counts as the newest. @param {Histories} kind @param {Fields} write
+/** Returns the servers' histories, sorted from oldest to newest. Of servers with equal histories, the first in `ids` counts
+ * as the newest.
+ * @param {Histories} kind @param {Fields} write
  * @param {string[]} ids @param {(id: string) => Fields} stateOf */
 export const ranked = (kind, write, ids, stateOf) =>
   ids
@@ -36,7 +40,8 @@ export const ranked = (kind, write, ids, stateOf) =>
     .reverse()
     .sort(byRank);
 
-/** Who has the write, also on the disk of a crashed server. Answers, sentences and shelves all ask this.
+/** Returns the servers that have the write, including crashed servers that have it on disk. Predictions, sentences and
+ * shelves all use this function, so that they agree.
  * @param {Pick<Histories, 'historyOf'>} kind @param {Scene} scene @param {Fields} write */
 export const holdersOf = (kind, scene, write) =>
   scene.members.filter(id => scene.hasStarted(id) && kind.historyOf(scene.state(id), write).has);
@@ -50,15 +55,17 @@ export function truthOf(ranking) {
   return deciders.every(it => it.has) ? 'yes' : deciders.some(it => it.has) ? 'either' : 'no';
 }
 
-/** The fewest servers without which every majority has that ending, or null if none has it.
- * @param {Ranking} ranking @param {boolean} isKept @param {string} [leader] a sitting one, which has to be replaced first */
+/** Returns the fewest servers to silence so that every remaining majority keeps the write (`isKept`) or loses it. Returns
+ * null if no majority gives that ending.
+ * @param {Ranking} ranking @param {boolean} isKept @param {string} [leader] the current leader, which must be silenced too */
 export function silencesFor({servers, need}, isKept, leader) {
   const deciders = decidersOf({servers: servers.filter(({id}) => id !== leader), need});
   const others = deciders.filter(({has}) => has !== isKept).map(({id}) => id);
   return others.length < deciders.length ? [...others, ...(leader ? [leader] : [])].sort() : null;
 }
 
-/** The oldest servers, and the first whose history gives that ending. @param {Ranking} ranking @param {boolean} isKept */
+/** Returns an example of a majority that keeps the write (`isKept`) or loses it: the `need` - 1 oldest servers, and the
+ * next server whose history gives that ending. @param {Ranking} ranking @param {boolean} isKept */
 export function majorityFor(ranking, isKept) {
   const decider = decidersOf(ranking).filter(({has}) => has === isKept)[0] ?? [];
   return [...ranking.servers.slice(0, ranking.need - 1), decider].flat().map(({id}) => id);

@@ -22,7 +22,8 @@ export function isPlain(scene, rules = [], harmlessUs = 0) {
   return Boolean(sides) && isOrdinary(scene) && !isSlow && view.network.rules.every(isKnown);
 }
 
-/** The same moment without cuts to clients, which have no say in a write that a server has. @param {Scene} scene */
+/** Returns the scene with the links to clients restored. Those links do not affect the fate of a write that a server
+ * already has. @param {Scene} scene */
 export function withClientsConnected({view, lens, members}) {
   const cut = view.network.cut.filter(link => link.every(id => members.includes(id)));
   return new Scene({...view, network: {...view.network, cut}}, lens);

@@ -1,4 +1,6 @@
-/** Applies the rule of majorities.js to the moment after an action: to its messages in flight, silences and sitting leader. */
+/** Predicts whether a write survives an action. It applies the rule of majorities.js to the cluster just after the
+ * action, and takes account of messages in flight, of servers that are not heard, and of a leader that is still in
+ * office. */
 
 import {majorityIn, withoutObservers} from '../leaders/situations.js';
 import {Scene} from '../scene.js';
@@ -11,48 +13,57 @@ import {ELECTION_US, byRank, holdersOf, majorityFor, ranked, truthOf} from './ma
 /**
  * Whether a write survives, as long as nothing else fails or is repaired.
  * @typedef {object} Survival
- * @property {Truth} [truth] none where the rule does not apply
- * @property {string} reason `predict.why.survives.REASON`
- * @property {Assumption} [assumes] about timing. Without one, the truth holds whichever server is slow
- * @property {Fields} params the write and its name `entry`, the `nodes` that it reaches, the counts, and its leader `node`
+ * @property {Truth} [truth] the prediction; absent where the rule does not apply
+ * @property {string} reason selects the explanation `predict.why.survives.REASON` in the catalogues
+ * @property {Assumption} [assumes] what the prediction assumes about timing. If absent, it holds whichever server is slow
+ * @property {Fields} params for the texts: the write and its name `entry`, the `nodes` that it reaches, the counts, and its
+ *   leader `node`
  * @property {Ranking} ranking
- * @property {Ranking} free the same without the action's silences. If that can end either way, they have only chosen one way
- * @property {string[]} silenced whom the action has silenced
- * @property {(on: string) => string[][]} [rivals] the ways to bring in another value, where only that can displace the write
- * @property {{key: string, params: Fields}} [duel] the words about two proposers, of which the write is the first's
+ * @property {Ranking} free the ranking as it would be if the action had silenced no server. If that one allows both
+ *   endings, the silences have only selected one of them
+ * @property {string[]} silenced the servers that are no longer heard because of the action
+ * @property {(on: string) => string[][]} [rivals] returns alternative lists of commands that propose another value, for
+ *   protocols in which only another value can displace the write
+ * @property {{key: string, params: Fields}} [duel] the text about two competing proposers. The write is the first
+ *   proposer's value
  */
-/** The write's `leader` is not replaced; the `copies` in flight arrive before any election; a `candidate` is not slow.
+/** An assumption about timing. `leader`: the write's leader is not replaced. `copies`: the copies in flight arrive before
+ * any election. `candidate`: the candidate's messages are not delayed.
  * @typedef {'leader'|'copies'|'candidate'} Assumption */
 
-/** A copy is safe from an election if it is due this long before a timer runs out. */
+/** No election can overtake a copy of a write that arrives at least this long before the first election timer runs out. */
 const LEAD_US = 25_000;
 const REQUESTS_FOR_VOTES = ['RequestVote', 'Prepare'];
 const VOTES = ['RequestVoteReply', 'Promise', 'AckEpoch'];
 
-/** The messages that will reach a running server. @param {Scene} scene */
+/** Returns the messages in flight that will be delivered: they are not held, their link is not cut, and their receiver is
+ * up. @param {Scene} scene */
 const arrivingIn = ({flying, up, view}) =>
   flying.filter(m => !m.held && up.includes(m.dst) && !view.network.cut.some(([a, b]) => a === m.src && b === m.dst));
 
-/** Each server's state once these messages have arrived. @param {Histories} kind @param {Scene} scene @param {Message[]} messages */
+/** Returns a function that gives a server's state as it will be once these messages have arrived.
+ * @param {Histories} kind @param {Scene} scene @param {Message[]} messages */
 export function afterArrival(kind, scene, messages = arrivingIn(scene)) {
   const inOrder = messages.toSorted((a, b) => (kind.isOrdered ? a.id - b.id : a.arrives - b.arrives));
   return (/** @type {string} */ id) =>
     inOrder.filter(m => m.dst === id).reduce((s, m) => kind.receive(s, m, scene), scene.state(id));
 }
 
-/** When the first of these servers begins an election, unless it hears a leader. @param {Scene} scene @param {Ranking} ranking */
+/** Returns the time at which the first election timer of these servers runs out, unless a leader resets it.
+ * @param {Scene} scene @param {Ranking} ranking */
 const nextTimeout = ({view, lens}, {servers}) =>
   Math.min(...servers.map(({id}) => view.nodes[id].services[lens.service].timers.election?.[1] ?? Infinity));
 
-/** The servers that are out of reach, but whose votes a running candidate has or will get.
- * @param {Histories} kind @param {Scene} scene @param {string[]} side */
+/** Returns the servers outside `side` whose votes still count, because a candidate in `side` has them or they are in
+ * flight. @param {Histories} kind @param {Scene} scene @param {string[]} side */
 function absentVoters(kind, scene, side) {
   const coming = arrivingIn(scene).filter(m => VOTES.includes(m.type) && side.includes(m.dst));
   const voters = [...side.flatMap(id => kind.backers(scene.state(id))), ...coming.map(({src}) => src)];
   return scene.members.filter(id => voters.includes(id) && !side.includes(id));
 }
 
-/** The servers of the largest side, by the histories that the messages in flight will leave. A proposer comes first of its equals.
+/** Ranks the servers of the largest connected group by the histories that they will have once the messages have arrived.
+ * Among servers with equal histories, the write's proposer counts as the oldest.
  * @param {Histories} kind @param {Scene} scene @param {Fields} write @param {Message[]} [messages] @returns {Ranking} */
 function rankingIn(kind, scene, write, messages) {
   const {side, counts} = majorityIn(scene, withoutObservers(scene));
@@ -60,7 +71,8 @@ function rankingIn(kind, scene, write, messages) {
   return {servers: ranked(kind, write, ids, afterArrival(kind, scene, messages)), need: counts.need};
 }
 
-/** Whether luck has a part that the ranking does not show: an election may overtake a copy, or count an absent server's vote.
+/** Whether the outcome depends on timing in a way that the ranking does not show: an election may begin before a copy of
+ * the write arrives, or may count the vote of a server that is now out of reach.
  * @param {Histories} kind @param {Scene} scene @param {Fields} write @param {Ranking} ranking */
 function isInFlux(kind, scene, write, ranking) {
   const side = ranking.servers.map(({id}) => id);
@@ -99,13 +111,15 @@ export function survivalOf(kind, {before, after: scene}, write, {isUsual, isLed}
   return {...found, truth, reason, assumes: truth === 'either' || truth === truthOf(stored) ? undefined : 'copies'};
 }
 
-/** Whether no standing rule is in the way of these servers. @param {Scene} scene @param {Ranking} ranking */
+/** Whether these servers can all exchange messages, with no network rule (such as `drop`) between any two of them.
+ * @param {Scene} scene @param {Ranking} ranking */
 function isUnhindered(scene, {servers}) {
   const side = servers.map(({id}) => id);
   return side.every(id => scene.reachFreely(id, side).length === side.length);
 }
 
-/** What sentences and questions can name. `newer` are the servers that beat one that has the write, and `rival` the newest.
+/** Returns the parameters for the sentences and questions about a write. `newer` are the servers that lack the write but
+ * have a newer history than a server that has it, and `rival` is the newest of them.
  * @param {Histories} kind @param {Scene} scene @param {Fields} write @param {Ranking} ranking */
 function factsOf(kind, scene, write, ranking) {
   const voters = withoutObservers(scene);

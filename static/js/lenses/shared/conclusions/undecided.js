@@ -8,9 +8,11 @@ import {say} from '../../conclusions/saying.js';
 /** @import {Fields, Sentence} from '../../../types.js' */
 /** @import {Run} from '../../../figure/story/run.js' */
 
-/** Null unless this run ends without a majority. What a majority has may be decided already, although no server knows it.
- * @param {Run} run @param {Fields} write with its name `entry` @param {string[]} holders also those that are down
- * @returns {Sentence|null} */
+/** Returns the sentence that says that a write stays undecided because the run ends without a majority, or null if it does
+ * not end so. If a majority has stored the write, the sentence differs: the write may be decided already, although no
+ * server knows it.
+ * @param {Run} run @param {Fields} write with its name `entry`
+ * @param {string[]} holders the servers that have the write, including those that are down @returns {Sentence|null} */
 export function withoutMajority(run, write, holders) {
   const scene = run.sceneAt(run.end);
   const voters = withoutObservers(scene);

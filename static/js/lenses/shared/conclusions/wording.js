@@ -1,4 +1,5 @@
-/** The last sentence about a write: how it has ended, which fact decided, and whether that was certain. */
+/** Builds a story's last sentence about a write: whether the write survived, which fact decided that, and whether the
+ * outcome was certain. */
 
 import {say} from '../../conclusions/saying.js';
 import {byRank, decidersOf, ranked, truthOf} from './majorities.js';
@@ -7,8 +8,10 @@ import {byRank, decidersOf, ranked, truthOf} from './majorities.js';
 /** @import {Applied, Run} from '../../../figure/story/run.js' */
 /** @import {Histories} from './majorities.js' */
 /** @import {Survival} from './survival.js' */
-/** How a run has left a write. @typedef {'yes'|'no'|'open'} Ending */
-/** An election, the server whose history it has made prevail, and whether that was newer than one with the write.
+/** A write's state at the end of a run: kept (`yes`), lost (`no`) or still undecided (`open`).
+ * @typedef {'yes'|'no'|'open'} Ending */
+/** What one election means for a write. `decider` is the server whose history prevailed, and `has` is whether that history
+ * has the write. `beats` is whether it lacks the write and was newer than a history that has it.
  * @typedef {{win: Applied, decider: string, has: boolean, beats: boolean}} Decision */
 
 /** @param {Histories} kind @param {Fields} write @param {Run} run @param {Applied} win @returns {Decision} */
@@ -17,19 +20,21 @@ function decisionIn(kind, write, run, win) {
   const rank = (/** @type {string[]} */ ids) => ranked(kind, write, ids, id => scene.state(id));
   const promisers = Object.keys(run.sceneAt(win.time).state(win.node).promises ?? {});
   const lastFirst = (/** @type {string} */ a, /** @type {string} */ b) => promisers.indexOf(b) - promisers.indexOf(a);
-  // Of equal reports, the election's beat and the shelves name the last one.
+  // If several promises report the same ballot, take the last one, as the election's sentence and the shelves do.
   const [newest] = rank(write.isReported ? win.data.quorum.toSorted(lastFirst) : [win.node]).slice(-1);
   const rivals = rank(write.isReported ? win.data.quorum : scene.reach(win.node));
   const beats = !newest.has && rivals.some(it => it.has && byRank(newest, it) > 0);
   return {win, decider: newest.has || beats ? newest.id : win.node, has: newest.has, beats};
 }
 
-/** Null if nothing in the run explains its ending. A run can break an answer's assumption, and is then told without certainty.
+/** Returns the last sentence about a write, or null if nothing in the run explains its ending. If the run ended otherwise
+ * than `answer` predicted, because an assumption did not hold, the sentence does not call the ending certain.
  * @param {Histories} kind @param {Survival} answer @param {Run} run @param {Ending} ending
- * @param {{wins: Applied[], label: string}} elections the run's, and the words on a winner's majority @returns {Sentence|null} */
+ * @param {{wins: Applied[], label: string}} elections the run's elections, and the label for a winner's majority
+ * @returns {Sentence|null} */
 export function survivalInWords(kind, answer, run, ending, {wins, label}) {
   const all = wins.map(win => decisionIn(kind, answer.params, run, win));
-  // Later elections only confirm the first one after which the write's fate has not turned.
+  // The deciding election is the first one after which the write's fate no longer changed. Later ones only confirm it.
   const decision = all[1 + all.findLastIndex(({has}) => has !== (ending === 'yes'))];
   const isAsRuled = ending === 'open' || [ending, 'either'].includes(answer.truth ?? '');
   const truth = isAsRuled ? answer.truth : undefined;
@@ -43,7 +48,9 @@ export function survivalInWords(kind, answer, run, ending, {wins, label}) {
   return {...sentence, ...(subject && {subject: [subject]})};
 }
 
-/** Why the ending was certain, or is still open. @param {Survival} answer @param {Ending} ending @param {Decision} [decision]
+/** Returns the key and parameters of the sentence that says why the ending was certain, or why it is still open. Returns
+ * null if the majority rule alone does not explain the ending.
+ * @param {Survival} answer @param {Ending} ending @param {Decision} [decision]
  * @returns {[string, Fields?]|null} */
 function ofRule({reason, ranking, free, silenced}, ending, decision) {
   if (reason.startsWith('leader')) return decision && ending !== 'open' ? null : [reason];
@@ -57,7 +64,9 @@ function ofRule({reason, ranking, free, silenced}, ending, decision) {
   return reason === 'proposer' || reason.startsWith('winner') ? null : [reason];
 }
 
-/** Which fact decided in this run. @param {Survival} answer @param {Ending} ending @param {Decision} [decision]
+/** Returns the key of the sentence that says what decided the write's fate in this particular run: an election, or its
+ * leader finishing the write. Returns null if neither did.
+ * @param {Survival} answer @param {Ending} ending @param {Decision} [decision]
  * @returns {[string]|null} */
 function ofRun({truth, params, ranking}, ending, decision) {
   if (ending === 'open') return null;

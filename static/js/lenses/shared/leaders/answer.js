@@ -22,7 +22,8 @@ import {majorityIn, withoutObservers} from './situations.js';
  * @property {(scene: Scene, node: string) => boolean} [isSureToWin] whether a server whose timer has just run out will lead
  * @property {(scene: Scene, entry: Entry, server: string, on: string) => string[][]} [rivals] other writes through that server
  */
-/** How a protocol copies an entry to its servers. @typedef {Histories & Leading} Copying */
+/** What a protocol with a leader and a log supplies, so that the fate of an entry can be predicted.
+ * @typedef {Histories & Leading} Copying */
 
 /** A delay in µs with which a round trip ends well before a server gives its leader up. @param {Scene} scene */
 function harmlessDelay({lens}) {
@@ -35,7 +36,8 @@ function harmlessDelay({lens}) {
 export const isUsual = (scene, rules) =>
   isPlain(scene, rules, harmlessDelay(scene)) && allVote(scene) && !trapped(scene).length;
 
-/** The answer after an action's faults and timers. Failing that, a leader without a majority may log a write in the run.
+/** Predicts whether the entry at stake survives an action's faults and timeouts. If there is no such prediction, it looks
+ * at the first write that a leader appends during the run, and returns that write's prediction if it is sure to be lost.
  * @param {Copying} kind @param {Experiment} experiment @param {Run} [run] @returns {Survival|null} */
 export function survivalOfEntry(kind, experiment, run) {
   const found = experiment.faults.length || experiment.timers.length ? survivalAfter(kind, experiment) : null;
@@ -46,7 +48,9 @@ export function survivalOfEntry(kind, experiment, run) {
   return later?.truth === 'no' ? later : null;
 }
 
-/** About an entry that a returning server will lose, or else the one at stake, if most have yet to learn its fate.
+/** Predicts the fate of one entry just after an action. It prefers an entry that a reconnected or restarted server is going
+ * to lose. Otherwise it takes the entry at stake, and returns null if the leader or at least half of the connected servers
+ * already know its fate.
  * @param {Copying} kind @param {Pick<Experiment, 'before'|'after'|'timers'>} experiment @returns {Survival|null} */
 function survivalAfter(kind, {before, after: scene, timers}) {
   const {lens} = scene;
@@ -74,7 +78,8 @@ function survivalAfter(kind, {before, after: scene, timers}) {
   return timers.length && found.truth === 'either' ? withCandidate(kind, found, scene, timers) : found;
 }
 
-/** The leader that will go on copying its log: no server in its reach knows a later term, and a majority's links have not stalled.
+/** Returns the leader that will go on replicating its log, if there is one. No server of its side may know a later term.
+ * Where a lost message stalls its link, as in ZAB, the entry must also reach a majority.
  * @param {Copying} kind @param {Scene} scene @param {string[]} side @param {Entry} entry */
 function sittingLeader(kind, scene, side, entry) {
   const {lens, view} = scene;
@@ -85,7 +90,8 @@ function sittingLeader(kind, scene, side, entry) {
   return kind.isOrdered && 2 * reached.length <= withoutObservers(scene).length ? undefined : leader;
 }
 
-/** In Raft, a candidate that is sure to win decides a race. Any other early timer leaves it without a truth.
+/** Refines the prediction “either” after a server's election timer was made to run out early. If that one server is sure to
+ * win (only in Raft), its log decides. Otherwise there is no prediction.
  * @param {Copying} kind @param {Survival} found @param {Scene} scene @param {Experiment['timers']} timers @returns {Survival} */
 function withCandidate(kind, found, scene, [{node}, ...others]) {
   if (others.length || !kind.isSureToWin?.(scene, node)) return {...found, truth: undefined, reason: 'unknown'};

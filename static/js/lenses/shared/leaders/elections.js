@@ -9,11 +9,13 @@ import {isEqual} from '../../stories/cues.js';
 /** The wins to tell in full: the one that is an action's result, and otherwise all. @param {Run} run @param {string} rule */
 const electionsIn = (run, rule) => run.all(rule).slice(run.isConcluded ? -1 : 0);
 
-/** The winner's request for votes or promises. @param {Cue[]} cues @param {Applied} won @returns {Cue[]} */
+/** Returns the cue for the winner's last request for votes or promises.
+ * @param {Cue[]} cues @param {Applied} won @returns {Cue[]} */
 export const candidacyOf = (cues, won) =>
   cues.filter(({phase, params}) => phase === 'candidate' && params.node === won.node).slice(-1);
 
-/** An other ending is about who is heard, and leaves out the steps that are the same for any voters. @param {Cue} step */
+/** Whether a step of an election depends on which servers vote. If servers have been silenced to force an ending, the story
+ * keeps only these steps, because the others are the same for any voters. @param {Cue} step */
 const dependsOnVoters = ({phase}) => phase === 'votes';
 
 /**

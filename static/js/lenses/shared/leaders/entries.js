@@ -42,7 +42,8 @@ export function writesIn(log, ...scenes) {
   return writes.filter((entry, i) => !i || log.byAge(entry, writes[i - 1]));
 }
 
-/** The latest write, unless it competes with an earlier one that is still open, as in Raft's figure 8.
+/** Returns the write that the story is about. That is the latest write, unless an undecided write of another term on other
+ * servers competes with it, as in figure 8 of the Raft paper. Then it is that earlier write.
  * @param {Log} log @param {Scene} scene */
 export function entryAtStake(log, scene) {
   const writes = writesIn(log, scene);
@@ -84,7 +85,8 @@ export function entryFates(log, run) {
   return atStake.flatMap(entry => survivalSentence(log, run, entry) ?? []).slice(-1);
 }
 
-/** The write at stake, if a run has left it open for lack of a majority. @param {Log} log @param {Run} run */
+/** Returns the sentence that says that the write at stake stays undecided for lack of a majority, or null if that is not
+ * so. @param {Log} log @param {Run} run */
 export function undecidedEntry(log, run) {
   const scene = run.sceneAt(run.end);
   const entry = entryAtStake(log, scene);

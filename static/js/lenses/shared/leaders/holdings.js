@@ -1,4 +1,5 @@
-/** The logs of all servers at one moment, by the positions that the board's columns have. */
+/** Reads the logs of all servers at one moment. Entries are addressed by position, which is the number of their column
+ * on the board. */
 
 import {logOf} from '../boards/logs.js';
 import {holdersOf} from '../conclusions/majorities.js';
@@ -10,9 +11,9 @@ import {Scene} from '../scene.js';
 /**
  * One entry of one server's log.
  * @typedef {object} Entry
- * @property {string} identity the same for all copies of it, and for no other entry
+ * @property {string} identity a key that all copies of this entry share, and no other entry
  * @property {Fields|null} op its command; null for a no-op
- * @property {boolean} isCommitted whether this server knows that
+ * @property {boolean} isCommitted whether this server knows that the entry is committed
  * @property {(write: Fields) => boolean} [isCopyOf] whether it is this server's copy of a write
  * @property {string} [name] its zxid
  * @property {string} [era] its term or ballot
@@ -22,13 +23,16 @@ import {Scene} from '../scene.js';
  * What differs between the shelves of Raft, Multi-Paxos and ZAB.
  * @typedef {object} LogKind
  * @property {import('./entries.js').Log} log
- * @property {(cell: LogCell, s: Fields) => Entry} entry from the lens's `cell`, with `op` where the log does not have it as `command`
- * @property {(scene: Scene, id: string, i18n: I18n) => Phrase} role of a server that has not crashed
- * @property {(s: Fields) => number} [votes] that a candidate has counted, or 0
- * @property {(s: Fields) => string} reign what tells one leadership from all others. Empty unless the server has been elected
- * @property {(s: Fields, id: string, position: number, entry: Entry) => string[]} sources the servers from which an elected
- *   server has an entry of its log. Empty for one that it has appended itself
- * @property {(logs: Holdings, id: string, place: number) => number} [positionOf] where entries have other numbers than their positions
+ * @property {(cell: LogCell, s: Fields) => Entry} entry converts what the lens's `cell` returns. It sets `op` only if the
+ *   log does not store the command as `command`
+ * @property {(scene: Scene, id: string, i18n: I18n) => Phrase} role the line of text beside a server that has not crashed
+ * @property {(s: Fields) => number} [votes] how many votes a candidate has counted, or 0
+ * @property {(s: Fields) => string} reign identifies a leader's time in office, such as its term. Empty for any other
+ *   server
+ * @property {(s: Fields, id: string, position: number, entry: Entry) => string[]} sources the servers that supplied an
+ *   entry to a new leader, which may be the leader itself. Empty for an entry that it appended after its election
+ * @property {(logs: Holdings, id: string, place: number) => number} [positionOf] converts an entry's own number, such as a
+ *   zxid, to its position. Absent if the two are the same
  * @property {{era?: string, position?: string, committed: string}} words keys of the catalogues
  * @property {boolean} [hasLabels] whether a cell has its name in it, and its command over it
  */
@@ -37,7 +41,8 @@ export class Holdings {
   /** @type {WeakMap<View, Holdings>} */
   static known = new WeakMap();
 
-  /** A story's earlier moments are read for each of its frames. @param {View} view @param {Lens} lens @param {LogKind} kind */
+  /** Returns the logs of a view. They are cached, because every frame of a story reads the story's earlier moments again.
+   * @param {View} view @param {Lens} lens @param {LogKind} kind */
   static of(view, lens, kind) {
     if (Holdings.known.get(view)?.scene.lens !== lens)
       Holdings.known.set(view, new Holdings(new Scene(view, lens), kind));
@@ -49,7 +54,7 @@ export class Holdings {
     this.scene = scene;
     this.kind = kind;
     this.logs = Object.fromEntries(scene.members.map(id => [id, logOf(scene, id)]));
-    /** A paused server still has its memory. */
+    /** The servers that have not crashed. This includes paused ones, which still have their memory. */
     this.alive = scene.members.filter(id => scene.view.nodes[id].status !== 'crashed');
   }
 
@@ -64,29 +69,31 @@ export class Holdings {
     return {...entry, op: entry.op ?? log.commandAt(position) ?? null, isCopyOf};
   }
 
-  /** Who has a write, and in which position. @param {Fields} write @returns {[string, number][]} */
+  /** Returns a pair of server and position for each copy of a write. @param {Fields} write @returns {[string, number][]} */
   copiesOf = write =>
     holdersOf(this.kind.log, this.scene, write).map(id => [
       id,
       this.kind.positionOf?.(this, id, write.place) ?? write.place,
     ]);
 
-  /** What any server has in a position. @param {number} position */
+  /** Returns the entries that the servers have at a position. @param {number} position */
   column = position => this.scene.members.flatMap(id => this.at(id, position) ?? []);
 
   /** @param {string} id */
   last = id => this.logs[id]?.last ?? 0;
 
-  /** The last position of the servers that count: a crashed one's long log says nothing about what happens next. */
+  /** The last position of any running or paused server's log. Crashed servers count only if all have crashed, because a
+   * crashed server's longer log does not show where the next entry will go. */
   get highest() {
     return Math.max(0, ...(this.alive.length ? this.alive : this.scene.members).map(this.last));
   }
 
-  /** Whether a snapshot has replaced the position. @param {string} id @param {number} position */
+  /** Whether a server has replaced its entry at this position with a snapshot.
+   * @param {string} id @param {number} position */
   isCompacted = (id, position) => position < this.logs[id].first;
 
-  /** What to add to a position of another moment to get ours. ZAB's positions move up when no log has the oldest entries any more.
-   * @param {Holdings} other */
+  /** Returns the number to add to a position in `other` to get the same entry's position in these logs. It is 0 except in
+   * ZAB, whose positions are renumbered when no log has the oldest entries any more. @param {Holdings} other */
   shiftFrom(other) {
     if (!this.kind.positionOf || other === this) return 0;
     for (const [from, to, sign] of /** @type {const} */ ([
@@ -101,7 +108,7 @@ export class Holdings {
     return 0;
   }
 
-  /** Its position, or 0. @param {Entry|undefined} entry */
+  /** Returns an entry's position, or 0 if it is not near the end of any log. @param {Entry|undefined} entry */
   find(entry) {
     const top = Math.max(...this.scene.members.map(this.last));
     for (let position = top; entry && position > Math.max(0, top - RECENT); position--)
@@ -110,5 +117,5 @@ export class Holdings {
   }
 }
 
-/** How far back from the logs' end an entry is looked for. */
+/** `find` searches this many positions at the end of the logs. */
 const RECENT = 16;

@@ -1,15 +1,15 @@
-/** Which positions of the logs are in sight: three on the shelves, and some more when the logs are lined up. */
+/** Chooses which positions of the logs are shown: three on the shelves, and up to seven when the logs are lined up. */
 
 const ON_SHELF = 3;
-/** As many as a phone has room for. */
+/** The number of positions shown when the logs are lined up. A phone has no room for more. */
 const LINED_UP = 7;
 
 /** @param {number} last @param {number} count */
 const endingAt = (last, count) => Array.from({length: Math.min(last, count)}, (_, i) => last - i).reverse();
 
 /**
- * The shelves end with the last position that the story is going to fill, so they stand still while it plays. They move only
- * if the logs outgrow them, or to show what a sentence points at.
+ * Returns the three positions that the shelves show. They end with the last position that the story is going to fill, so
+ * that they do not move while it plays. They move only if the logs outgrow them, or to show what a sentence points at.
  * @param {{opening: number, present: number, highest: number, stake: number, pointed: number[]}} positions the logs' last
  *   position when the story began, and now; the highest that they reach in it; that of the entry at stake, or 0; those that the
  *   sentence points at
@@ -25,7 +25,7 @@ export function shelfPositions({opening, present, highest, stake, pointed}) {
   return endingAt(Math.max(last, ON_SHELF), ON_SHELF);
 }
 
-/** The shelves' positions, the newest ones, and then as many earlier ones as fit.
+/** Returns the positions shown when the logs are lined up: those of the shelves, filled up to seven with the newest others.
  * @param {number[]} shelf @param {number} highest the last position of any log */
 export function linedPositions(shelf, highest) {
   const newest = endingAt(Math.max(highest, shelf[ON_SHELF - 1]), LINED_UP).reverse();

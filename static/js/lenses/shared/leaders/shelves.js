@@ -1,4 +1,5 @@
-/** The shelves of Raft, Multi-Paxos and ZAB: the same positions of every log, and the marks that tell a story without its words. */
+/** The shelves of Raft, Multi-Paxos and ZAB. They show the same positions of every log, with outlines and notes that let
+ * a viewer follow the story without reading its caption. */
 
 import {entryText} from '../boards/logs.js';
 import {Moment} from '../boards/moment.js';
@@ -9,26 +10,29 @@ import {linedPositions, shelfPositions} from './positions.js';
 /** @import {Cargo, Cell, Phrase, Plot, Shelf, Shelves} from '../shelf-types.js' */
 /** @import {Entry, LogKind} from './holdings.js' */
 
-/** The slots that count towards a decision. Others show who is left. */
+/** Matches the labels of the tallies (`slots`) that count towards a decision, such as votes. Other tallies only show
+ * which servers are still reachable. */
 const DECIDING = /\.(votes|promises|copies|synced)$/;
 
-/** The position of the entry at stake in a story's last view. @type {WeakMap<View, number>} */
+/** Caches the position of the entry at stake in a story's last view. @type {WeakMap<View, number>} */
 const endingStakes = new WeakMap();
 
-/** “leader · term 2”. @param {string} role @param {string} [detail] @returns {Phrase} */
+/** Returns a line such as “leader · term 2”, with the role in bold.
+ * @param {string} role @param {string} [detail] @returns {Phrase} */
 export const rolePhrase = (role, detail) => [{text: role, tone: 'ink'}, ...(detail ? [{text: ` · ${detail}`}] : [])];
 
 /** @param {Entry} entry @param {I18n} i18n */
 function commandOf({op}, i18n) {
   if (op?.voters) return i18n.t('board.shelf.configuration');
   if (op?.body?.txn?.endsWith('Session')) return i18n.t(`board.shelf.${op.body.txn}`);
-  return op?.body ? entryText(op, i18n).replace(/[/…]\S*\//, '…/') : entryText(op, i18n); // a label has no room for parents
+  // Shorten a znode's path to its last name.
+  return op?.body ? entryText(op, i18n).replace(/[/…]\S*\//, '…/') : entryText(op, i18n);
 }
 
 /** @param {Entry} entry */
 const isWrite = ({op}) => Boolean(op?.body ? op.body.path : op?.serial && op.op !== 'get');
 
-/** One moment of a story about logs. */
+/** Builds the shelves of all servers' logs for one moment of a story. */
 export class LogShelves {
   /** @param {Moment} moment @param {Plot} plot @param {LogKind} kind */
   constructor(moment, {named, opening, ending, told}, kind) {
@@ -40,7 +44,7 @@ export class LogShelves {
     this.kind = kind;
     this.told = told.map(({narration}) => narration);
     this.now = read(view);
-    /** The story's earlier moments, oldest first, each with what to add to its positions. */
+    /** The logs at the story's earlier moments, oldest first. `shift` converts their positions to the present ones. */
     this.past = [...(opening ? [opening] : []), ...earlier]
       .sort((a, b) => a.seq - b.seq)
       .map(read)
@@ -55,7 +59,9 @@ export class LogShelves {
     this.winner = this.now.alive.filter(id => this.hasWon(id)).sort((a, b) => eraOf(b) - eraOf(a))[0] ?? '';
   }
 
-  /** Where the entry at stake is, or else where it was. @param {import('../stake-types.js').Stake|null|undefined} stake */
+  /** Returns the entry at stake with its position. If no log has it any more, it is taken from the story's latest moment at
+   * which one did. Returns null if there is no such entry.
+   * @param {import('../stake-types.js').Stake|null|undefined} stake */
   entryAtStake(stake) {
     if (!stake?.entry) return null;
     const {name, entry: write, tags} = stake;
@@ -106,7 +112,8 @@ export class LogShelves {
     };
   }
 
-  /** Where the entry at stake is going to be, while no log has it. */
+  /** Returns the position that the entry at stake has at the story's end, or 0. It is used while no log has the entry
+   * yet. */
   comingPosition() {
     const {moment, now, opening, ending, kind} = this;
     if (ending === now) return 0;
@@ -120,11 +127,13 @@ export class LogShelves {
     return position ? position + now.shiftFrom(ending) : 0;
   }
 
-  /** All of a shelf but its cells. @param {string} id @returns {Omit<Shelf, 'cells'>} */
+  /** Returns the parts of a server's shelf other than its cells: its role, its crown and its count of votes.
+   * @param {string} id @returns {Omit<Shelf, 'cells'>} */
   standing(id) {
     const {moment, kind} = this;
     const s = moment.state(id);
-    if (!this.now.alive.includes(id) || !Object.keys(s).length) return {role: []}; // no state before the first event
+    // A server has no state before the run's first event.
+    if (!this.now.alive.includes(id) || !Object.keys(s).length) return {role: []};
     const votes = kind.reign(s) ? this.counted(id) : (kind.votes?.(s) ?? 0);
     return {
       role: kind.role(moment, id, moment.i18n),
@@ -133,15 +142,16 @@ export class LogShelves {
     };
   }
 
-  /** A leader's rim counts what the story has counted for it last, as the band does. @param {string} id */
+  /** Returns the number of supporters that a leader's rim shows. It is the story's latest tally for that leader, such as
+   * its votes or the copies of an entry, so that the rim agrees with the band around the majority. @param {string} id */
   counted(id) {
     const {slots, band} = this.told.findLast(it => it.band || (it.slots && DECIDING.test(it.slots.label))) ?? {};
     if (band) return band.node === id ? band.members.length : 0;
     return slots?.node === id ? slots.names.filter(([, time]) => time <= this.moment.time).length : 0;
   }
 
-  /** A log that ends before these positions says where it does, under the middle one.
-   * @param {string} id @param {number[]} positions @param {boolean} [isLined] @returns {Cell[]} */
+  /** Returns a server's cells at these positions. If its log ends before them, a note under the middle cell says where it
+   * ends. @param {string} id @param {number[]} positions @param {boolean} [isLined] @returns {Cell[]} */
   row(id, positions, isLined = false) {
     const cells = positions.map((position, i) => ({
       ...this.cell(id, position, isLined && positions[i - 1] !== position - 1),
@@ -153,7 +163,7 @@ export class LogShelves {
     return cells.with(1, {...cells[1], [isPointed ? 'note' : 'foot']: this.endOf(id, isPointed)});
   }
 
-  /** “ends at index 2”. @param {string} id @param {boolean} hasEra */
+  /** Returns a note such as “ends at index 2” about a server's log. @param {string} id @param {boolean} hasEra */
   endOf(id, hasEra) {
     const {t} = this.moment.i18n;
     const {words} = this.kind;
@@ -196,7 +206,8 @@ export class LogShelves {
     return entry.name ? {text: entry.name, label: command} : {text: command};
   }
 
-  /** Another write that competes for the position at stake is purple.
+  /** Returns an entry's colour. A different uncommitted write at the position of the entry at stake is purple, to show that
+   * the two compete.
    * @param {Entry} entry @param {number} position @param {boolean} isCommitted @returns {import('../shelf-types.js').Tone} */
   toneOf(entry, position, isCommitted) {
     if (this.isAtStake(entry)) return 'stake';
@@ -204,9 +215,9 @@ export class LogShelves {
     return position === this.stake?.position && isWrite(entry) ? 'purple' : 'muted';
   }
 
-  /** A crashed server knows nothing. Its shelf shows what anybody knew when the story began, and what it has heard since, so
-   * its filled cells are a prefix of its log.
-   * @param {string} id @param {number} position @param {Entry} entry */
+  /** Whether a server's entry is drawn as committed. A crashed server has forgotten what is committed. Its entry counts as
+   * committed if any server knew that when the story began, or if this server has learned it since. That way its filled
+   * cells are a prefix of its log. @param {string} id @param {number} position @param {Entry} entry */
   knows(id, position, entry) {
     if (entry.isCommitted || this.now.alive.includes(id)) return entry.isCommitted;
     return [{logs: this.now, shift: 0}, ...this.past].some(({logs, shift}) => {
@@ -215,7 +226,8 @@ export class LogShelves {
     });
   }
 
-  /** An era is printed where it changes, where logs differ, and where a sentence compares different ones.
+  /** Whether an entry's term or ballot is printed under its cell. It is if it differs from that of the previous entry, of
+   * another server's entry at this position, or of an entry that the sentence compares with this one.
    * @param {string} id @param {number} position @param {Entry} entry */
   isEraNeeded(id, position, {era}) {
     const {now} = this;
@@ -227,7 +239,8 @@ export class LogShelves {
   /** @param {string} id @param {number} position */
   isPointed = (id, position) => this.pointed.some(([node, key]) => node === id && Number(key) === position);
 
-  /** The entry at stake has its colour, so it needs an outline only where it is compared with another.
+  /** Returns a cell's outline, notes and discarded entry. A cell that the sentence points at is outlined, unless the
+   * sentence points only at the entry at stake, which already stands out by its colour.
    * @param {string} id @param {number} position @returns {Partial<Cell>} */
   marks(id, position) {
     const isCompared = this.pointed.some(([node, key]) => !this.isAtStake(this.now.at(node, Number(key))));
@@ -239,7 +252,7 @@ export class LogShelves {
     };
   }
 
-  /** What the server has had in this position during the story, and has no more.
+  /** Returns an entry that the server had at this position earlier in the story and has since removed, if there is one.
    * @param {string} id @param {number} position @returns {Cell['discarded']} */
   discarded(id, position) {
     const {now} = this;
@@ -257,7 +270,9 @@ export class LogShelves {
     };
   }
 
-  /** Why the entry at stake outlives an election, or does not: what the winner had. @param {string} id @returns {Partial<Cell>} */
+  /** Returns the note that explains why the entry at stake survives an election or not: “had it” or “lacked …” on the
+   * winner, or “reported it” on the server from which the winner got the entry.
+   * @param {string} id @returns {Partial<Cell>} */
   reason(id) {
     const {stake, winner, now, moment} = this;
     if (!stake || !winner) return {};
@@ -273,7 +288,8 @@ export class LogShelves {
     return isLacking ? {note: t('board.shelf.lacked', {entry: stake.title})} : {};
   }
 
-  /** The one pill is on a server that knows of the commit: the leader, if that does. @param {string} id @returns {Partial<Cell>} */
+  /** Returns the badge “committed” if this server is the one that shows it. That is the leader if it knows that the entry
+   * at stake is committed, and otherwise the first server that knows. @param {string} id @returns {Partial<Cell>} */
   verdict(id) {
     const {stake, now, moment, kind} = this;
     const knowing = now.alive.filter(node => stake?.tags[node]?.look === 'final');
@@ -283,7 +299,8 @@ export class LogShelves {
 }
 
 /**
- * Of the entries that a message carries and its sender's shelf shows: the one at stake, or else the newest.
+ * Returns the cell that is drawn on a message in flight, or null. It is one of the message's entries that the sender's
+ * shelf shows: the entry at stake if possible, and otherwise the newest.
  * @param {Message} message @param {Shelves} shelves @param {Moment} moment @param {LogKind} kind
  * @param {(entry: Entry, position: number) => boolean} isCarried @returns {Cargo|null}
  */

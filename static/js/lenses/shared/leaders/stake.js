@@ -52,7 +52,7 @@ class Logs {
   /** All entries of the same request. @param {Copy} entry */
   tries = ({op}) => this.writes(other => requestOf(other) === requestOf(op));
 
-  /** One for each server that has the write. @param {Copy} entry */
+  /** Returns the copies of an entry, one for each server that has it. @param {Copy} entry */
   copies(entry) {
     const holders = holdersOf(this.log, this.scene, entry);
     return this.tries(entry).filter(it => holders.includes(it.id) && !byAge(it, entry));
@@ -92,8 +92,8 @@ function reasonFor(entry, opening) {
   return knowing.length && scene.up.some(lacks) ? LAGGING : 0;
 }
 
-/** The entry at stake. A write that no log has yet has none. @param {Logs[]} all the present first, the opening last
- * @param {Named} named */
+/** Returns the entry at stake, or undefined if the write in question is not in any log yet.
+ * @param {Logs[]} all the logs at the story's moments, from the present back to its beginning @param {Named} named */
 function followed(all, {place, op, client, column}) {
   const [now, opening] = [all[0], all[all.length - 1]];
   const entries = all
