@@ -1,20 +1,21 @@
-/** Chooses among the three pictures. The choice depends on nothing that changes between two sentences of a story or a step. */
+/** Chooses which picture a stage shows: the ring, the lined-up logs or *Details*. The choice uses nothing that changes
+ * between two sentences, so the picture stays the same throughout a story or a step. */
 
 import {serversOf} from '../core/leaders.js';
 import {columnOf, pointersIn} from './pointers.js';
 
 /** @import {Ctx, Lens, View} from '../types.js' */
 
-/** Discs with shelves; the same in rows, with whole logs; the ring of figure/stage beside its whole board.
- * @typedef {'ring'|'lined'|'details'} Picture */
+/** `ring` has the servers in a circle, each with a shelf. `lined` has them in rows, with their logs. `details` has the ring
+ * of figure/stage beside the whole board. @typedef {'ring'|'lined'|'details'} Picture */
 /**
  * @typedef {object} Occasion
- * @property {boolean} hasShelves whether the protocol's lens has them
- * @property {boolean} hasLogs whether a shelf shows only the end of what its server holds
- * @property {number} servers how many there are
+ * @property {boolean} hasShelves whether the protocol's lens can describe shelves
+ * @property {boolean} hasLogs whether the shelves show logs, of which only the last entries fit
+ * @property {number} servers the number of servers
  * @property {string[][]} [pointers] what each of an author's sentences points at. A story has none. For a scenario without
  *   pointers the list is empty, and its sentences may be about anything
- * @property {boolean} wantsDetails the switch *Details*
+ * @property {boolean} wantsDetails whether the switch *Details* is on
  * @property {boolean} [wantsLines] what the button *Line up* has chosen, if it has been pressed
  */
 
@@ -34,8 +35,9 @@ export function choosePicture({hasShelves, hasLogs, servers, pointers, wantsDeta
   return (wantsLines ?? needsLines) ? 'lined' : 'ring';
 }
 
-/** A room keeps its scenario's picture when somebody interferes. A class that does so has left the scenario for a story.
- * @param {Ctx} ctx @returns {Occasion['pointers']} */
+/** Returns what the sentences of the page's lesson step or scenario point at, or undefined for a generated story. In a
+ * room, a scenario's pointers still count after the user has acted, so the picture does not change. In a class, acting
+ * leaves the scenario and starts a story. @param {Ctx} ctx @returns {Occasion['pointers']} */
 function pointersOn({direction, store, narrator, showing}) {
   if (direction?.pointers) return direction.pointers;
   const {scenario, script} = store.room?.config ?? {};
@@ -43,13 +45,14 @@ function pointersOn({direction, store, narrator, showing}) {
   return scenario && !isDetour ? pointersIn(script) : undefined;
 }
 
-/** Whether a lens can have the ring or the rows. @param {Lens} lens */
+/** Whether a protocol can be drawn with shelves, in the ring or lined up. @param {Lens} lens */
 export const hasShelves = lens => Boolean(lens.shelves) && !lens.mountPicture;
 
-/** Only a room has the switch *Details*. @param {Pick<Ctx, 'layers'>} ctx */
+/** Whether the switch *Details* is on. Pages other than rooms have no such switch. @param {Pick<Ctx, 'layers'>} ctx */
 export const wantsDetails = ({layers}) => layers?.isQuiet === false;
 
-/** The picture of a page's stage. @param {Ctx} ctx @param {View|null} view @param {Lens} [lens] */
+/** Returns which of the three pictures a page's stage shows.
+ * @param {Ctx} ctx @param {View|null} view @param {Lens} [lens] */
 export function pictureIn(ctx, view, lens = ctx.lens) {
   return choosePicture({
     hasShelves: hasShelves(lens),

@@ -15,7 +15,7 @@ export function directingSteps(script = []) {
   return steps.length ? steps.map(({say, point, topics, rest}) => ({say, point, topics, rest})) : undefined;
 }
 
-/** What a script's sentences point at, for each that does. @param {ScriptStep[]} [script] */
+/** Returns the list of pointers of each sentence of a script that has any. @param {ScriptStep[]} [script] */
 export const pointersIn = (script = []) => script.flatMap(({point}) => (point ? [point] : []));
 
 /** @param {ScriptStep[]} script @param {Record<string, string>} words */
@@ -41,7 +41,8 @@ function kindOf(name, {nodes}) {
 /** The number of the log's column that a name means or lies in, or NaN. @param {string} name */
 export const columnOf = name => Number(/^(?:column|\S+ at) (\d+)$/.exec(name)?.[1]);
 
-/** A sentence without pointers may be about the types of messages that it spells, and about any fact of the servers that it names.
+/** Guesses the pointers for a sentence of a scenario that has none. They cover every capitalised word, which may be a
+ * message type, and all facts about the servers that the sentence names.
  * @param {string[]} spelled its words @param {View} view @returns {Pick<ScriptStep, 'point'|'topics'>} */
 function guessedPointers(spelled, {nodes}) {
   const servers = spelled.filter(word => Object.hasOwn(nodes, word) && !nodes[word].client);

@@ -1,5 +1,5 @@
-/** What pages and hands may use of a stage. `RingStage` (ring/live.js) and `Stage` (stage/stage.js) both have it.
- * Places are in px from the corner of `root`. */
+/** The interface that pages and the room's editing gestures (room/hands) use for a stage. `RingStage` (ring/live.js) and
+ * `Stage` (stage/stage.js) both implement it. Coordinates are in px from the top left corner of `root`. */
 
 /** @import {Changed, Ctx, Message, Shown} from '../types.js' */
 /** @import {Point} from './ring/types.js' */
@@ -18,28 +18,30 @@
  * @property {boolean} isCalm whether no message is on its way, and nothing fades
  * @property {HTMLElement} [swap] a button that swaps ring and board, where only one has room
  * @property {() => void} [showOther] what that button does
- * @property {(kind: string, id: any) => Point & {away?: number}} placeOf where a menu opens, in what holds the stages
+ * @property {(kind: string, id: any) => Point & {away?: number}} placeOf where an object's menu opens, relative to the
+ *   element that contains the stages
  * @property {import('./board/reader.js').BoardReader} board its table for screen readers
  * @property {string[]} [remarks] what its picture shows besides that table, in words
  * @property {import('./stage/pointing.js').Pointing} pointing
- * @property {import('./tree/picture.js').Picture} [picture] a lens's own picture, which takes the place of all the following
+ * @property {import('./tree/picture.js').Picture} [picture] a lens's own picture, such as the tree of znodes. It is used in
+ *   place of `surface`
  * @property {Surface|null} surface null until it has been laid out
  */
 
 /**
- * What can be touched on a stage.
+ * The positions of the things on a stage that can be clicked or touched, and hit tests for them.
  * @typedef {object} Surface
  * @property {Record<string, Disc>} servers
  * @property {Record<string, Disc>} clients
  * @property {Point} middle
- * @property {boolean} hasMenuButton whether a server under the mouse gets one
+ * @property {boolean} hasMenuButton whether a menu button appears on the server under the mouse
  * @property {(x: number, y: number) => string|undefined} crownAt
  * @property {(x: number, y: number) => {id: string, column: string}|null} rowAt the server whose data is there, and the key of the column
  * @property {(x: number, y: number, margin: number) => Link|null} linkAt
- * @property {(x: number, y: number, margin: number) => number} messageAt its id, or 0
+ * @property {(x: number, y: number, margin: number) => number} messageAt the id of the message at a point, or 0
  * @property {(id: number) => Point|null|undefined} placeOfMessage
  * @property {() => (Point & {id: number, m: Message})[]} messages those that can be touched
- * @property {() => (Point & {id: string})[]} timers the places of the targets that fire timers
+ * @property {() => (Point & {id: string})[]} timers the positions of the buttons that make a server's timer run out
  */
 
 export {};

@@ -73,7 +73,9 @@ function plainSituations(lens, scene) {
     .flatMap(told => (told.key in PLAIN_SITUATIONS ? [{...told, key: PLAIN_SITUATIONS[told.key]}] : []));
 }
 
-/** One cell with a server's value, in place of its log. A spare server has none. @param {Moment} moment @param {string} id
+/** Returns a shelf with one cell, which shows the server's value instead of its log. A server outside the cluster's
+ * configuration gets no cell.
+ * @param {Moment} moment @param {string} id
  * @returns {Shelf} */
 function valueShelf(moment, id) {
   const {lens, i18n, members} = moment;
@@ -94,7 +96,8 @@ function valueShelf(moment, id) {
   };
 }
 
-/** A state without its cause. A crashed server keeps only the bold words of its role, because disks have not been explained.
+/** Returns a shelf that shows only a node's state, without the label that gives its cause. A crashed node's cells are
+ * emptied and only the bold part of its role is kept, because the lesson has not explained disks yet.
  * @param {Shelf} shelf @param {boolean} isCrashed @returns {Shelf} */
 function stateShelf(shelf, isCrashed) {
   if (isCrashed)

@@ -1,4 +1,5 @@
-/** An author's sentence as a beat. A lesson's direction and a scenario's pointers become one before they reach the stage. */
+/** Converts a sentence of a lesson or a scenario, with the things that it points at, into a beat. The stage can then
+ * draw it in the same way as a sentence of a generated story. */
 
 import {Moment} from '../../lenses/shared/boards/moment.js';
 import {slotsOf} from '../../lenses/shipped/slots.js';
@@ -17,8 +18,9 @@ import {shelvesFor} from './shelves.js';
 /** @import {Direction, Objects} from '../stage/direction.js' */
 /** @import {Cells, Narration} from '../story/types.js' */
 
-/** Gives a page's stages their direction. Only the sentence of a step or of a scenario has a beat.
- * @param {Ctx} ctx @param {Direction} [direction] @param {Objects|null} [pointed] what the word under the pointer names */
+/** Stores in `ctx` what the page's stages should show. `ctx.beat` is set only if the direction belongs to a sentence of a
+ * lesson's step or of a scenario.
+ * @param {Ctx} ctx @param {Direction} [direction] @param {Objects|null} [pointed] what the word under the mouse refers to */
 export function directStage(ctx, direction, pointed = null) {
   ctx.direction = direction;
   ctx.pointed = pointed;
@@ -32,29 +34,31 @@ export class AuthoredBeat {
     const all = [...(pointed ?? []), ...named, ...focus];
     /** The servers and clients that the sentence is about, the acting one first. */
     this.subject = [...new Set(all.flatMap(object => endpointsOf([object])))];
-    /** Those that the words name by themselves. One of several gets no halo. */
+    /** The servers and clients that get a halo. Servers that are named together as a group get none. */
     this.singled = all.flatMap(([kind, names]) =>
       kind === 'node' && names.length > 1 ? [] : endpointsOf([[kind, names]]),
     );
-    /** Those whose messages matter, or none for everybody. */
+    /** The servers and clients whose messages are shown. If it is empty, everybody's are. */
     this.focus = endpointsOf(focus).length ? this.subject : [];
-    /** What it names on the shelves, such as `n2 at 5`, `column 5` or `note n1`. */
+    /** The parts of the shelves that the sentence points at, such as `n2 at 5`, `column 5` or `note n1`. */
     this.parts = namesOf(pointed && namesOf(pointed, 'board').length ? pointed : all, 'board');
-    /** The types of messages that the words name, and then those in focus. */
+    /** The message types that the sentence names, followed by those in the step's focus. */
     this.types = namesOf(all, 'message');
     this.links = namesOf(all, 'link');
     this.measures = namesOf(all, 'measure');
     this.topics = namesOf(all, 'era').length ? [...topics, 'era'] : topics;
     this.hidden = hide;
     this.stake = direction.tagged;
-    /** The events at which the step and the sentence begin, and the one at which the step ends. */
+    /** Positions in the trace (`seq`): the step begins at `since` and ends at `until`, and the sentence begins at
+     * `from`. */
     this.since = since;
     this.from = from;
     this.until = until;
     this.isAsked = isAsked;
   }
 
-  /** The scene of a page, as this beat shows it. @param {Scene} scene @param {Ctx} ctx @returns {Scene} */
+  /** Returns the scene adapted to this sentence: with its shelves and clients' requests, and without what the step hides.
+   * @param {Scene} scene @param {Ctx} ctx @returns {Scene} */
   sceneOf(scene, ctx) {
     const {lens, view} = scene;
     const followed = this.followedIn(ctx, view, scene.time);
@@ -74,14 +78,15 @@ export class AuthoredBeat {
     };
   }
 
-  /** None where somebody chooses among the messages, and so must see them all.
+  /** Returns the messages to draw for this sentence. Returns undefined while the user arranges faults or delivers messages
+   * by hand, because all messages must then be visible.
    * @param {Ctx} ctx @param {Shown & {view: View}} shown @param {Timing} timing */
   tripsOf(ctx, shown, timing) {
     if (timing.state === 'arranging' || shown.view.network.manual) return undefined;
     return tripsIn(this, ctx, shown, timing);
   }
 
-  /** The moment, the request or election that matters most in it, and the board of that.
+  /** Returns the `moment`, the request or election that matters most at that moment (`operation`), and the `board` for it.
    * @param {Ctx} ctx @param {View} view @param {number} time */
   followedIn({lens, i18n, store}, view, time) {
     const moment = new Moment(view, lens, time, i18n, store);
@@ -128,7 +133,8 @@ export class AuthoredBeat {
     };
   }
 
-  /** The cells that the sentence names, by `n2 at 5` or `column 5`. @param {string[]} servers @returns {Cells} */
+  /** Returns the cells that the sentence points at, as pairs of server and column. `n2 at 5` is one cell, and `column 5` is
+   * one on every server. @param {string[]} servers @returns {Cells} */
   cellsOf(servers) {
     return this.parts.flatMap(name => {
       const [, node, key] = /^(?:column|(\S+) at) (.+)$/.exec(name) ?? [];

@@ -1,4 +1,5 @@
-/** What the clients show under an author's sentence. Such sentences call them by name, and may speak of an earlier answer. */
+/** The request and answer shown beside each client during a sentence of a lesson or a scenario. Such sentences call
+ * clients by name, and may refer to an earlier answer. */
 
 import {clientName} from '../../core/words.js';
 import {measureOf} from '../stage/measures.js';
@@ -8,9 +9,9 @@ import {measureOf} from '../stage/measures.js';
 /** @import {Scene} from '../ring/shot.js' */
 /** @import {AuthoredBeat} from './beat.js' */
 
-/** A longer line has no room beside a face on a phone. */
+/** The longest line that fits beside a client's face on a phone. */
 const MOST_CHARS = 19;
-/** How far back an answer is looked for. */
+/** A client's latest answer is searched for in this many past events. */
 const MOST_EVENTS = 2000;
 
 /** @param {AuthoredBeat} beat @param {Scene} scene @param {Ctx} ctx @returns {Scene['requests']} */
@@ -35,15 +36,17 @@ function latestAnswer({lens, store, i18n}, view, id) {
   return lens.asked(view.nodes[id].services[lens.client]?.state ?? {}, {rules, before: {}}, i18n);
 }
 
-/** The shortest form stays last, because it is the thing at stake. @param {Asked} asked @param {string} name @returns {Asked} */
+/** Puts the client's name before each wording of its request. The shortest wording is also kept without the name, as the
+ * last fallback, because the write itself matters more than the name.
+ * @param {Asked} asked @param {string} name @returns {Asked} */
 function withName(asked, name) {
   const named = asked.request.map(form => [{text: `${name}:`}, ...form]);
   const fitting = named.filter(form => form.map(({text}) => text).join(' ').length <= MOST_CHARS);
   return {...asked, request: [...(fitting.length ? fitting : named.slice(-1)), ...asked.request.slice(-1)]};
 }
 
-/** A measure takes the place of an answer that says no more than the face does.
- * @param {Asked|null} asked @param {string} name @param {string} measure @returns {Asked} */
+/** Adds a measure, such as the latency, to a client's answer. It replaces a plain answer, whose meaning the client's face
+ * already shows. @param {Asked|null} asked @param {string} name @param {string} measure @returns {Asked} */
 function withMeasure(asked, name, measure) {
   if (!asked) return {request: [[{text: name}]], answer: [[{text: measure}]], outcome: 'confirmed'};
   const both = asked.answer.map(form => [...form, {text: `· ${measure}`}]);

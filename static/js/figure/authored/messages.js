@@ -1,6 +1,7 @@
 /**
- * Which messages an author's sentence shows. It rests on those that it names, also after they have arrived. If it names none,
- * it rests on those of the servers in focus. Any other message is seen only if it arrives before the picture rests.
+ * Chooses the messages that are drawn for a sentence of a lesson or a scenario. When the picture comes to rest, it shows
+ * the messages that the sentence names, even if they have arrived. If the sentence names none, it shows those of the
+ * servers in focus. Other messages are drawn only if they arrive before the picture rests.
  */
 
 import {endedBy} from '../../core/events.js';
@@ -15,17 +16,18 @@ import {isRoutine} from '../story/waves.js';
 /** @import {Timing, Trip} from '../ring/flights-chosen.js' */
 /** @import {AuthoredBeat} from './beat.js' */
 
-/** A heartbeat that would be over in fewer wall ms is only a flicker. */
+/** A heartbeat is not drawn if its flight would take less wall time than this, because it would only flicker. */
 const FLICKER_MS = 250;
-/** An entry rests clear of both servers if it has come this near to the middle of its way. */
+/** An entry on a message covers neither server if it is within this share of the route's length from the route's middle. */
 const MID_ROUTE_SHARE = 0.1;
-/** A frame looks back over no more events than this. */
+/** Messages that have arrived or were lost are searched for in this many past events. */
 const MOST_EVENTS = 400;
-/** A message that is no longer in the network is shown for at most this virtual time, unless it is a loss in focus. */
+/** A message is still drawn for this much virtual time after it has arrived or was lost. Lost messages stay longer if
+ * the step has the measure `losses`. */
 const AFTER_END_US = 120_000;
 
 /** @param {AuthoredBeat} beat @param {Ctx} ctx @param {Shown & {view: View}} shown @param {Timing} timing
- * @returns {{trips: Trip[], worded: number}} `worded` is the one message that has words */
+ * @returns {{trips: Trip[], worded: number}} the messages to draw, and the id of the only one that gets a label */
 export function tripsIn(beat, ctx, shown, {flow}) {
   if (beat.hidden.includes('messages')) return {trips: [], worded: 0};
   const {playhead} = ctx;
@@ -51,8 +53,9 @@ export function tripsIn(beat, ctx, shown, {flow}) {
   return {trips, worded: speaker?.m.id ?? 0};
 }
 
-/** Whether a message that the sentence does not name may stand in the resting picture. Where the sentence points at a cell,
- * that is the place to look, and only messages between those whom it names stay. @param {Trip} trip @param {AuthoredBeat} beat */
+/** Whether a message that the sentence does not name may stay visible while the picture rests. If the sentence points at a
+ * cell, only messages between the nodes that it names stay, so that others do not distract from the cell.
+ * @param {Trip} trip @param {AuthoredBeat} beat */
 function mayStay({m, role, end}, {focus, subject, parts, measures, isAsked}) {
   if (role === 'routine' || end?.kind === 'deliver') return false;
   if (m.held || isAsked || (end && measures.includes('losses'))) return true;
@@ -62,12 +65,14 @@ function mayStay({m, role, end}, {focus, subject, parts, measures, isAsked}) {
   return !focus.length || focus.includes(m.src) || focus.includes(m.dst);
 }
 
-/** Whether an entry that it carries would rest on a disc or a shelf. @param {Trip} trip @param {number} restsAt */
+/** Whether an entry drawn on this message would cover a server's disc or shelf when the picture rests.
+ * @param {Trip} trip @param {number} restsAt */
 const wouldCover = ({m, end}, restsAt) =>
   end ? end.kind === 'deliver' : !m.held && m.arrives > restsAt && Math.abs(share(m, restsAt) - 0.5) > MID_ROUTE_SHARE;
 
-/** Those in flight, and those that have ended under this sentence. With the measure `losses`, all that the step has lost.
- * What is sent to a crashed server is left out, unless the sentence is about that server.
+/** Returns the messages that might be drawn: those in flight, and those that have recently arrived or been lost during this
+ * sentence. With the measure `losses`, all messages lost during the step are included. Messages to a crashed server are
+ * left out, unless the sentence is about that server.
  * @param {AuthoredBeat} beat @param {Ctx} ctx @param {Shown & {view: View}} shown @returns {Trip[]} */
 function candidatesOf(beat, ctx, {view, seq, time}) {
   const {lens, store} = ctx;
@@ -88,8 +93,9 @@ function candidatesOf(beat, ctx, {view, seq, time}) {
   });
 }
 
-/** Of the ended messages of one type on one link, the latest is enough, and none if another is on its way. Of those in flight
- * that say the same, the first is enough. @param {Trip[]} trips @param {Ctx} ctx */
+/** Removes repeated messages. Of the delivered or lost messages of one type on one link, only the latest is kept, and none
+ * if another is in flight. Of identical messages in flight, only the first is kept.
+ * @param {Trip[]} trips @param {Ctx} ctx */
 function withoutRepeats(trips, ctx) {
   /** @type {(trip: Trip, other: Trip) => boolean} */
   const isAlike = ({m, role}, other) =>
@@ -104,8 +110,9 @@ function withoutRepeats(trips, ctx) {
   );
 }
 
-/** The messages that the sentence names. Heartbeats count only if it names no others, and messages that have arrived only if
- * none is on its way. @param {AuthoredBeat} beat @param {Trip[]} trips */
+/** Returns the messages that the sentence names by type or by link. Heartbeats are included only if no other message
+ * matches, and delivered messages only if no matching message is in flight.
+ * @param {AuthoredBeat} beat @param {Trip[]} trips */
 function namedOf({types, links}, trips) {
   const isOnLink = (/** @type {Message} */ m) => links.some(link => `${ends(link)}` === `${m.src},${m.dst}`);
   const named = trips.filter(({m, end}) => types.includes(m.type) || (isOnLink(m) && end?.kind !== 'deliver'));
@@ -116,7 +123,8 @@ function namedOf({types, links}, trips) {
   return spoken.filter(({m, end}) => m.type === type || end?.kind === 'drop');
 }
 
-/** The message that the sentence is most about. @param {AuthoredBeat} beat @param {Trip[]} trips */
+/** Returns the message that best matches the sentence, which is the one that gets a label.
+ * @param {AuthoredBeat} beat @param {Trip[]} trips */
 function speakerOf({types, subject, measures}, trips) {
   const claimOf = (/** @type {Trip} */ {m, end}) =>
     [

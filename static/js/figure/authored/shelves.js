@@ -1,4 +1,5 @@
-/** The shelves under an author's sentence: without what its step has not explained, and with the side facts that it names. */
+/** Adapts the shelves to a sentence of a lesson or a scenario. It removes what the lesson has not explained yet, and
+ * adds facts that the sentence refers to, such as a server's term. */
 
 import {strengthOf} from '../board/headed.js';
 import {slowLinks} from '../stage/facts.js';
@@ -22,11 +23,14 @@ export function shelvesFor(beat, followed, plot) {
   const remark = shelves.imbalance
     ? undefined
     : (remarkOf(beat, followed) ?? slowLinksIn(beat, moment) ?? whole.remark);
-  const committed = beat.isAsked ? undefined : shelves.committed; // its line may be the answer
+  // The commit line could give away the answer to the question.
+  const committed = beat.isAsked ? undefined : shelves.committed;
   return {...shelves, servers: Object.fromEntries(servers), remark, committed};
 }
 
-/** A column's empty cells are not outlined. A named disk says that it is being written, because its cell changes only afterwards.
+/** Adapts one cell to the sentence. An empty cell is outlined only if the sentence points at that very cell, not at its
+ * whole column. A `disk` cell that is pointed at gets the label “writing to disk” during a write, because its text changes
+ * only afterwards.
  * @param {Cell} cell @param {string} id @param {AuthoredBeat} beat @param {Moment} moment @returns {Cell} */
 function markedCell(cell, id, {parts}, moment) {
   const isNamed = parts.includes(`${id} at ${cell.key}`);
@@ -35,7 +39,8 @@ function markedCell(cell, id, {parts}, moment) {
   return isWritten ? {...cell, label: moment.i18n.t('stage.status.writing')} : cell;
 }
 
-/** Before a lesson has explained logs, a shelf has its server's term and vote, or only its value.
+/** Replaces the logs on the shelves if the step hides logs or the board. A shelf then shows its server's term and vote, or
+ * only its current value.
  * @param {Shelves} shelves of logs @param {AuthoredBeat} beat @param {Moment} moment @returns {Shelves} */
 function withoutUnexplained(shelves, {hidden}, moment) {
   const isElection = hidden.includes('logs') && Boolean(moment.lens.backs);
@@ -67,7 +72,8 @@ function valueCell(moment, id) {
   return {key: 'value', text, look: text ? 'pale' : 'empty'};
 }
 
-/** What a server's state machine holds. A crash wipes that. @param {Moment} moment @param {string} id */
+/** Returns the value in a server's state machine as text, or '' if the server has crashed or is looking for a leader.
+ * @param {Moment} moment @param {string} id */
 function stateValue(moment, id) {
   const {lens, i18n, view} = moment;
   const state = moment.state(id);
@@ -75,7 +81,8 @@ function stateValue(moment, id) {
   return hasNone ? '' : lens.centre(state, i18n, moment.at(id));
 }
 
-/** A shelf's role, and after it the facts that the step asks for and that the shelf does not show.
+/** Returns the line of text beside a server: its role, followed by the facts that the step asks for and that the cells do
+ * not show, such as its term.
  * @param {Shelf} shelf @param {string} id @param {AuthoredBeat} beat @param {Moment} moment
  * @param {boolean} hasLogs whether the cells are a log's @returns {Phrase} */
 function roleOf({role, cells}, id, {topics, subject, measures, parts}, moment, hasLogs) {
@@ -97,14 +104,17 @@ function roleOf({role, cells}, id, {topics, subject, measures, parts}, moment, h
   return phrases.filter(it => it.length).flatMap((it, i) => (i ? [{text: ' · '}, ...it] : it));
 }
 
-/** The note of a server's row on the board, if the sentence points at it. A named server has one about itself, such as its lease.
+/** Returns the note from a server's row on the board, if the sentence points at that note. A note about the server itself,
+ * such as its lease, is also returned if the sentence only names the server.
  * @param {string} id @param {AuthoredBeat} beat @param {Followed} followed @returns {Note|undefined} */
 function noteOf(id, {parts, subject}, {board}) {
   const note = board?.rows.find(row => row.id === id)?.note;
   return parts.includes(`note ${id}`) || (note?.isOfNode && subject.includes(id)) ? note : undefined;
 }
 
-/** A vote has a cell of its own, which is outlined. Any other note stands under the shelf. @param {Shelf} shelf
+/** Returns the shelf with a note added under its middle cell. If the note is about a vote and the shelf has a cell for the
+ * vote, that cell is outlined instead.
+ * @param {Shelf} shelf
  * @param {Note} [note] @returns {Shelf} */
 function withNote(shelf, note) {
   const words = note?.text || note?.sub;
@@ -117,7 +127,8 @@ function withNote(shelf, note) {
   return {...shelf, cells: shelf.cells.map(marked), log: shelf.log?.map(marked)};
 }
 
-/** The slow links, where the sentence is about them or about the server behind one. @param {AuthoredBeat} beat @param {Moment} moment */
+/** Returns a remark about slow links, such as “n1 → n3 slow”, if the sentence is about delays or about a server that a slow
+ * link leads to. @param {AuthoredBeat} beat @param {Moment} moment */
 function slowLinksIn({measures, subject}, {view, i18n}) {
   const isTimed = measures.includes('delays');
   const slow = slowLinks(view.network).filter(
@@ -131,7 +142,8 @@ function slowLinksIn({measures, subject}, {view, i18n}) {
   return `${src} ${both ? '↔' : '→'} ${dst} ${words}`;
 }
 
-/** The one line that is about the whole cluster: the board's remark, why a named server refuses, or how many voters are up.
+/** Returns the line of text about the whole cluster, if there is one: the board's remark, why a server that the sentence
+ * names refuses, or how many voters are up.
  * @param {AuthoredBeat} beat @param {Followed} followed @returns {string|undefined} */
 function remarkOf(beat, followed) {
   const {moment, board} = followed;

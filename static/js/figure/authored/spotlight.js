@@ -52,7 +52,8 @@ export class Spotlight {
     return all.filter(Boolean).join('; ');
   }
 
-  /** The servers on whose shelves a part lies: the one that it names, or else all. @param {string} name */
+  /** Returns the servers that a pointer refers to: `n2` for `n2 at 5`, and all servers for a pointer that names none, such
+   * as `column 5`. @param {string} name */
   ownersOf(name) {
     const servers = serversOf(this.ctx.playhead.shown.view, this.ctx.lens);
     const named = servers.filter(id => name.split(' ').includes(id));

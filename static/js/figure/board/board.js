@@ -1,4 +1,4 @@
-/** The board of a stage and its strip of phases, drawn. reader.js has its text form. */
+/** Draws a stage's board and its strip of phases. The text form for screen readers is in reader.js. */
 
 import {svg} from '../../core/dom.js';
 import {isNamed, namesNotes, phasesIn} from './names.js';
@@ -28,13 +28,16 @@ export class BoardFigure extends BoardReader {
     for (const kind of ['click', 'keydown'])
       this.controls.addEventListener(kind, (/** @type {KeyboardEvent} */ e) => this.press(e));
     root.append(this.holder);
-    /** How the last board was drawn. @type {{shown: Shown, parts: Parts, type: number}|null} */ this.placed = null;
+    /** The arguments of the last `draw`, kept so that the board can be drawn again.
+     * @type {{shown: Shown, parts: Parts, type: number}|null} */
+    this.placed = null;
     /** @type {import('./grid.js').Grid|null} */ this.grid = null;
     /** What was drawn last, and where. */
     this.drawn = '';
   }
 
-  /** With what only the drawing needs: the named columns and notes. @param {Shown} shown @param {boolean} [isWhole] */
+  /** Returns the board as `BoardReader` does, and adds what only the drawing needs: which columns and notes the sentence
+   * points at. @param {Shown} shown @param {boolean} [isWhole] */
   read(shown, isWhole) {
     const found = super.read(shown, isWhole);
     if (!found) return null;
@@ -49,7 +52,7 @@ export class BoardFigure extends BoardReader {
     return {...found, board: {...board, columns, areNotesNamed}};
   }
 
-  /** It has been read for the drawing. */
+  /** Returns the board that `drawPicture` has already read, instead of reading it again. */
   readLast() {
     return this.last?.found ?? null;
   }
@@ -83,7 +86,8 @@ export class BoardFigure extends BoardReader {
     drawShapes(this.root, [...shapes, phases], moves);
   }
 
-  /** A close-up, or else the stage's board. */
+  /** Returns the drawn board on which to outline the focused cell: the close-up if that is open, and otherwise the
+   * stage's board. */
   drawnForReader() {
     const {ctx, grid, last} = this;
     const board = ctx.shot?.hidden.includes('board') ? undefined : last?.found?.board;

@@ -44,7 +44,8 @@ export function frameOf(area, type, count, kind) {
   };
 }
 
-/** On a lesson's narrow board, notes get room if the sentence names one. Otherwise side notes give way to columns.
+/** Returns the positions of a board's rows and columns. On a narrow board in a lesson, the notes beside the rows are left
+ * out if that makes room for more columns, unless the sentence points at a note.
  * @param {Board} board @param {Area} area @param {number} type */
 export function gridOf(board, area, type) {
   if (board.whole) return wholeGrid(board, board.whole, area, type);

@@ -1,4 +1,4 @@
-/** What the head of a row says: the node's role and term, and on which side of a partition it is. */
+/** Computes the heading of each row of the board: the node's role and term, and its side of a partition. */
 
 import {pendingNetwork, withPendingCrashes} from '../../core/pending.js';
 import {roleWord, statusWord} from '../../core/words.js';
@@ -6,9 +6,11 @@ import {Scene} from '../../lenses/shared/scene.js';
 
 /** @import {Ctx, View} from '../../types.js' */
 /** @import {Row} from '../../lenses/shared/boards/types.js' */
-/** `side` is its side of a partition, from 1; else 0. @typedef {Row & {status: string, standing: string, side: number}} HeadedRow */
+/** A row with its heading. `side` numbers the node's side of a partition from 1, and is 0 if it is on none.
+ * @typedef {Row & {status: string, standing: string, side: number}} HeadedRow */
 
-/** A running node's role in words. One that the cluster's configuration lacks is no follower of it.
+/** Returns a running node's role as text. A node that is not in the cluster's configuration is labelled “no member”, not
+ * “follower”.
  * @param {Pick<Ctx, 'lens'|'i18n'>} ctx @param {View} view @param {string} id @param {import('../../types.js').Fields} [state] in place of its own */
 export function roleAt(ctx, view, id, state = view.nodes[id].services[ctx.lens.service]?.state ?? {}) {
   const {lens, i18n} = ctx;
@@ -18,14 +20,16 @@ export function roleAt(ctx, view, id, state = view.nodes[id].services[ctx.lens.s
   return isOutside ? i18n.t('stage.status.outside') : roleWord(ctx, lens, state);
 }
 
-/** How a running node's standing is drawn. Without leaders, whoever is in charge of a request wears no crown.
+/** Returns a running node's standing, such as `leads`, which selects its border and badge. In a leaderless protocol, the
+ * node that coordinates a request gets `holds` instead, so that it has no crown.
  * @param {Ctx['lens']} lens @param {import('../../types.js').Fields} state */
 export function standingOf(lens, state) {
   const standing = lens.standing(state);
   return standing === 'leads' && lens.isLeaderless ? 'holds' : standing;
 }
 
-/** The row, with all that its head says. @param {Row} row @param {View} view @param {Ctx} ctx @returns {HeadedRow} */
+/** Returns the row with the fields of its heading added.
+ * @param {Row} row @param {View} view @param {Ctx} ctx @returns {HeadedRow} */
 export function withHead(row, view, ctx) {
   const {lens, i18n} = ctx;
   const node = withPendingCrashes(ctx, view).nodes[row.id];
@@ -42,15 +46,17 @@ export function withHead(row, view, ctx) {
   };
 }
 
-/** The groups of a partition. A partial one, in which a server is in two groups, has no sides.
+/** Returns the groups of a partition, or no groups if the partition is partial, that is, if a server is in two of them.
  * @param {import('../../types.js').View} view @param {string[][]} groups */
 export function sidesOf({nodes}, groups) {
   const servers = groups.flat().filter(id => !nodes[id]?.client);
   return new Set(servers).size < servers.length ? [] : groups;
 }
 
-/** How many of all run on a side, and whether they are enough to decide. @param {View} view @param {import('../../types.js').Lens} lens
- * @param {string[]} group @returns {{have: number, of: number, isEnough: boolean}|null} null where no majority decides */
+/** Counts the running voters in a group (`have`) and all voters of the cluster (`of`), and says whether the group has a
+ * quorum.
+ * @param {View} view @param {import('../../types.js').Lens} lens @param {string[]} group
+ * @returns {{have: number, of: number, isEnough: boolean}|null} null if the protocol does not use majorities */
 export function strengthOf(view, lens, group) {
   const scene = new Scene(view, lens);
   const states = scene.members.map(id => scene.state(id));

@@ -22,7 +22,7 @@ function selectorOnBoard(name) {
   return `${column(rest.slice('at '.length))} .board-cell[data-label-of=${quoted(first)}]:not([data-gone])`;
 }
 
-/** Whether a note is among these names. @param {string[]} names */
+/** Whether any of these pointers refers to a row's note, as `note n1` does. @param {string[]} names */
 export const namesNotes = names => names.some(name => name.startsWith('note '));
 
 /** The indices of the phases among these names. @param {string[]} names */

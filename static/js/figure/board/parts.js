@@ -6,7 +6,7 @@
  * height that a ring leaves empty.
  * @typedef {{ring: RingPart|null, board: Area|null, gutter?: {left: number, right: number}, canSwap: boolean,
  *   spare?: number}} Parts */
-/** In px, but for `ringEm`, the least height of a ring above a board.
+/** The space that a stage has. All lengths are in px, except `ringEm`, which is the minimum height of a ring above a board.
  * @typedef {{w: number, h: number, top: number, type: number, ringEm?: number}} Room */
 
 /** Above this number, identical rows are folded. */

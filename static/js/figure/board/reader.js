@@ -1,4 +1,5 @@
-/** A stage's board in words: asks the lens about the shown moment, and keeps the table and lists for screen readers in step. */
+/** The text form of a stage's board, for screen readers. It asks the lens for the board of the shown moment, and keeps a
+ * table and some lists up to date. */
 
 import {isAnnouncing} from '../../core/announcer.js';
 import {h} from '../../core/dom.js';
@@ -10,7 +11,8 @@ import {BoardText} from './text.js';
 
 /** @import {Ctx, Shown} from '../../types.js' */
 /** @import {Board} from '../../lenses/shared/boards/types.js' */
-/** What the board follows: a client's request or a transaction, and in a lesson's step what has happened `since` an event.
+/** Selects what the board shows: a `client`'s request, a transaction `txn`, or in a lesson's step what has happened `since`
+ * an event.
  * @typedef {{client?: string, txn?: string, since?: number, focus?: import('../stage/direction.js').Objects}} Followed */
 /**
  * @typedef {object} Options
@@ -19,11 +21,11 @@ import {BoardText} from './text.js';
  * @property {typeof import('../stage/reading.js').readingOf} readingOf puts all that the stage shows into words
  */
 
-/** While time runs, the text form is written at most once in this many wall ms. */
+/** While the run is playing, the text form is updated at most once in this much wall time. */
 const TEXT_INTERVAL_MS = 2000;
 /** A summary compares at most this many positions of the logs. */
 const SUMMED_COLUMNS = 500;
-/** To close a gap, a page fetches the history up to this many events back. */
+/** If the board needs events that the page has not loaded, the page fetches them, up to this many events back. */
 const MOST_FETCHED_EVENTS = 8000;
 
 export class BoardReader {
@@ -35,10 +37,11 @@ export class BoardReader {
     this.text = new BoardText({moved: () => this.follow(), pressed: row => this.isNode(row) && open(row)});
     this.text.root.addEventListener('focusout', () => setTimeout(() => this.drawAgain()));
     this.text.root.addEventListener('focusin', () => this.loadCloseUp());
-    /** What a stage puts on its page: the text form, and behind it the close-up while that is open. */
+    /** The element that a stage adds to its page. It holds the text form, and the close-up of the board while that is
+     * open. */
     this.holder = h('div', {class: 'board-close-up'}, [this.text.root]);
     /** @type {import('./closeup.js').CloseUp|undefined} */ this.closeUp = undefined;
-    /** The key of the column that somebody reads in the table, which stays on the board; or ''. */
+    /** The key of the table's column that the user is reading, or ''. That column is kept on the board. */
     this.held = '';
     /** The moment on the stage. @type {Shown|null} */ this.shown = null;
     /** The board that was read last. @type {{found: ReturnType<BoardReader['read']>}|null} */ this.last = null;
@@ -47,7 +50,8 @@ export class BoardReader {
     this.following = new Following();
   }
 
-  /** The board of a moment, and what is followed. @param {Shown} shown @param {boolean} [isWhole] with all of long logs */
+  /** Returns the board of a moment and the request or election that it shows, or null if there is no board.
+   * @param {Shown} shown @param {boolean} [isWhole] whether to include up to `SUMMED_COLUMNS` positions of long logs */
   read({view, time, playing}, isWhole = false) {
     const {lens, i18n, store, playhead} = this.ctx;
     if (!view || !lens.board) return null;
@@ -55,7 +59,7 @@ export class BoardReader {
     const moment = new Moment(view, lens, time, i18n, store);
     if (this.held && !this.hasReader) this.held = '';
     if (isWhole) moment.mostColumns = SUMMED_COLUMNS;
-    // A long log moves along with its reader, who always has one more column to the left.
+    // Shift the visible part of a long log with the focused column, so that there is always one more column to its left.
     else if (Number(this.held)) moment.upTo = Math.max(MOST_COLUMNS, Number(this.held) + MOST_COLUMNS - 2);
     const first = since === undefined ? null : store.viewAt(since);
     const start = (moment.start = first && new Moment(first, lens, first.time, i18n, store));
@@ -71,7 +75,8 @@ export class BoardReader {
     return {moment, operation, isPale, board: /** @type {Board} */ ({...board, rows})};
   }
 
-  /** The stage shows another moment. @param {Shown} shown */
+  /** Called when the stage shows another moment. Updates the text form: at once if the run is paused, and otherwise after a
+   * delay. @param {Shown} shown */
   update(shown) {
     this.shown = shown;
     if (!shown.playing) this.write();
@@ -89,29 +94,30 @@ export class BoardReader {
     return (this.last = {found: this.read(shown)}).found;
   }
 
-  /** Brings the text form up to the last picture. */
+  /** Updates the text form to the moment that the stage shows. */
   write() {
     const {ctx, text, shown} = this;
     clearTimeout(this.writing);
     this.writing = undefined;
     if (!shown?.view || this.isWriting) return;
     const reading = this.readingOf(ctx, {...shown, view: shown.view}, this.readLast(shown), this.held);
-    this.isWriting = true; // it may move the focus, which asks for this again
+    this.isWriting = true; // the update may move the focus, which would call `write` again
     text.update(reading, ctx.i18n.t('stage.table.help'));
     this.isWriting = false;
     text.showFocus(this.drawnForReader());
   }
 
-  /** The drawing on which the focused cell is outlined. Without one, the table itself is shown.
+  /** Returns the drawn board on which to outline the focused cell. If it returns null, the table itself is made visible.
    * @returns {Parameters<BoardText['showFocus']>[0]} */
   drawnForReader() {
     return this.drawCloseUp(this.last?.found?.board);
   }
 
-  /** The ring draws no board, so a page fetches the close-up only when somebody enters the table. */
+  /** Loads the close-up, which draws the logs over the whole window if that is too low for a board. The ring itself
+   * draws no board, so that code is fetched only when the focus enters the table. */
   async loadCloseUp() {
     if (this.closeUp) return;
-    const loaded = await import('./closeup.js').catch(() => null); // offline, the table itself is shown
+    const loaded = await import('./closeup.js').catch(() => null); // if that fails, the table itself is shown
     if (!loaded) return;
     this.closeUp ??= new loaded.CloseUp(this.holder);
     this.drawAgain();
@@ -124,7 +130,8 @@ export class BoardReader {
     return board && text.table.hasFocus ? closeUp.draw(board, text.table, ctx.i18n) : closeUp.close();
   }
 
-  /** For a stage that is only looked at: its text form without a tab stop, to be put where screen readers find it. */
+  /** Returns the text form without a tab stop, for a stage that is not interactive. The caller puts it where screen
+   * readers find it. */
   textApart() {
     if (this.text.table.on) {
       this.text.root.remove();
@@ -139,7 +146,7 @@ export class BoardReader {
     return Boolean(this.shown?.view?.nodes[row]);
   }
 
-  /** The focus has come to a cell. As in the ring, that selects its node. */
+  /** Called when the focus moves to a cell of the table. Selects the cell's node, as focusing a node in the ring does. */
   follow() {
     const {table} = this.text;
     const {row, column} = table.cursor;
@@ -150,12 +157,13 @@ export class BoardReader {
     table.cellAt(table.cursor)?.scrollIntoView({block: 'nearest', inline: 'nearest'});
   }
 
-  /** Whether somebody is in the table, or in a menu that will give the focus back to it. */
+  /** Whether the focus is in the table, or in a menu, which may give it back to the table. */
   get hasReader() {
     return this.text.table.hasFocus || Boolean(document.activeElement?.closest('.menu'));
   }
 
-  /** After a menu. @returns {boolean} whether that was opened in the table, whose cell now has the focus again */
+  /** Gives the focus back to the table's cell after a menu has closed, if the menu was opened there.
+   * @returns {boolean} whether the table has the focus */
   takeFocusBack() {
     const {table} = this.text;
     if (this.held) table.cellAt(table.cursor)?.focus({preventScroll: true});

@@ -1,4 +1,4 @@
-/** A message goes around the nodes that stand between its sender and its receiver: pure geometry. */
+/** Bends a message's route around the nodes that stand between its sender and its receiver. This is pure geometry. */
 
 import {line, spot} from './layout.js';
 import {along, distance, isClearWay, pointsOf} from './tracks.js';

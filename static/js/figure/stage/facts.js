@@ -1,8 +1,9 @@
-/** Small facts about timers, clocks and the network, which every picture needs. */
+/** Helpers that read timers, clocks and the state of the network from a view. All pictures share them. */
 
 /** @import {Ctx, Lens, NetworkState as Network, NodeView, View} from '../../types.js' */
 
-/** A clock that is not as it should be: its pace, or by how much it is wrong. @param {NodeView} node @param {Ctx['i18n']} i18n */
+/** Returns the label for a node's faulty clock: its rate, or how far it is ahead or behind. Returns '' for a correct clock.
+ * @param {NodeView} node @param {Ctx['i18n']} i18n */
 export function clockText({clock, ahead}, i18n) {
   if (clock !== 1) return i18n.t('stage.clock', {rate: clock});
   return ahead
@@ -10,14 +11,16 @@ export function clockText({clock, ahead}, i18n) {
     : '';
 }
 
-/** How far the ring of a node's timer is filled, or less than 0 where none runs. @param {Lens} lens
+/** Returns the elapsed share of the timer that is drawn around a node, from 0 to 1, or -1 if no such timer is running.
+ * @param {Lens} lens
  * @param {NodeView} node @param {number} time */
 export function ringOf(lens, {status, services}, time) {
   const {state = {}, timers = {}} = services[lens.service] ?? {};
   return status === 'crashed' ? -1 : timerPart(timers[lens.ring(state, timers)] ?? null, time);
 }
 
-/** How much of a client's patience is over, or less than 0 where it waits for nothing. @param {Lens} lens
+/** Returns the elapsed share of a client's retry or timeout timer, from 0 to 1, or -1 if there is none to show.
+ * @param {Lens} lens
  * @param {NodeView} node @param {number} time */
 export function patienceOf(lens, {services}, time) {
   const {state = {}, timers = {}} = services[lens.client] ?? {};
@@ -31,11 +34,13 @@ function timerPart(timer, time) {
   return due > setAt ? (time - setAt) / (due - setAt) : 1;
 }
 
-/** The messages that this stage shows: those of its service. @param {Ctx} ctx @param {View} view */
+/** Returns the messages in flight that belong to this stage's protocol or its clients.
+ * @param {Ctx} ctx @param {View} view */
 export const flyingMessages = ({lens}, view) =>
   Object.values(view.messages).filter(m => [lens.service, lens.client, lens.hears].includes(m.service));
 
-/** Slow links that are not cut; one that is equally slow both ways is told once. @param {Network} network */
+/** Returns the slow links that are not cut. A link that is equally slow in both directions is listed once, with `both` set.
+ * @param {Network} network */
 export function slowLinks({slow = [], cut}) {
   const closed = new Set(cut.map(String));
   const open = slow.filter(([a, b]) => !closed.has(`${a},${b}`));

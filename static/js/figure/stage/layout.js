@@ -18,16 +18,17 @@ import {CROWN_RADII, discsOf, distanceTo, LINE_EM, optionsAround, Space, usualPa
  */
 
 const MARGIN_PX = 4;
-/** A disc wears its timer outside, up to this many radii. */
+/** The outer radius of the timer around a node, as a multiple of its disc's radius. */
 const RIM = 1.16;
-/** A node with its timer is this many times as large as `discRadius`, by which lines and clients are sized. */
+/** The radius of a node with its timer, as a multiple of `discRadius`. Lines and clients are sized by `discRadius`
+ * itself. */
 const GROWTH = 1.3;
 /** More nodes than these have no labels. */
 const MOST_LABELS = 9;
 /** The ring is tried at these shares of its largest size. */
 const SHARES = Array.from({length: 14}, (_, i) => 1 - 0.04 * i);
-/** The ring always leaves room for two clients, so that no node moves when one comes. If the cast is fixed, it also leaves
- * room for those in the lower corners. */
+/** The ring always leaves room for two clients, so that no node moves when a client joins. If all clients are known in
+ * advance (`isCastFixed`), it also leaves room for those in the lower corners. */
 const USUAL_CLIENTS = ['a', 'b'];
 const CORNERS = 4;
 

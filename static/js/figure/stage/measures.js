@@ -11,7 +11,9 @@ export const inFocus = ({shot}, kind) => namesOf(shot?.focus ?? [], kind);
 /** @param {Ctx} ctx @param {Measure} measure */
 export const measures = (ctx, measure) => inFocus(ctx, 'measure').includes(measure);
 
-/** A client's second line, and its shorter forms. @param {string[]} wanted the measures in focus @param {Ctx} ctx
+/** Returns the second line of a client's label, followed by shorter wordings of it: the server that the client is connected
+ * to, or its latency.
+ * @param {string[]} wanted the measures in focus @param {Ctx} ctx
  * @param {View} view @param {string} id @param {number} time @returns {string[]} */
 export function measureOf(wanted, ctx, view, id, time) {
   if (view.nodes[id]?.status !== 'up') return []; // the playground draws its clients before they have joined

@@ -98,7 +98,8 @@ function backedHue(lens, view, state) {
 const byzantineSigns = ({byzantine}, i18n) =>
   byzantine ? [{sign: 'lies', title: i18n.t('stage.lies', {lie: i18n.t(`stage.lie.${byzantine}`)})}] : [];
 
-/** One padlock stands for all locks. @param {import('../../types.js').NodeSign[]} signs
+/** Returns a node's signs with all its locks, including a locked account, replaced by a single padlock.
+ * @param {import('../../types.js').NodeSign[]} signs
  * @param {import('../../types.js').Holding|null} holding */
 function withPadlock(signs, holding) {
   const lock = signs.find(({sign}) => sign === 'lock') ?? (holding?.locked && holding);
@@ -231,7 +232,7 @@ function clientNote(lens, i18n, state) {
 /** The name of a sequential znode, which a label spells as messages and the board do. */
 const SEQUENTIAL = /[\w/.-]*(?<!\d)0\d{9}\b/g;
 
-/** In a lesson without terminals, what a client of ZooKeeper has printed last.
+/** Returns the last output of a ZooKeeper client, for its label in a lesson that shows no terminals. Elsewhere returns ''.
  * @param {Ctx} ctx @param {import('../../types.js').Fields} state @param {string} id */
 function outputNote({shot, i18n}, {output, phase, typing, tasks = {}}, id) {
   if (!isDirected(shot) || !output?.length) return '';

@@ -18,7 +18,7 @@ import {Signs, Words} from './notes.js';
 const STEP = 3;
 /** The radius for which widths of lines and badges are given, in px. */
 const USUAL_RADIUS_PX = 32;
-/** The width of a timer's ring, and its distance from the disc. */
+/** The line width of the timer around a node, which is also its distance from the disc. */
 const RIM_PX = 5.5;
 /** The word for a crash shrinks this far before it is left out. */
 const SMALL_EM = 0.85,
@@ -26,8 +26,8 @@ const SMALL_EM = 0.85,
 /** The size of a value that has its label to itself. */
 const LARGE_EM = 1.6;
 
-/** A crown for who leads, an eye for who only observes: a shape besides the border.
- * @type {Record<string, string>} */
+/** The SVG paths of the badges: a crown for a leader, and an eye for an observer. They show the role by shape, in addition
+ * to the disc's border. @type {Record<string, string>} */
 const BADGES = {
   leads: 'M-12 0 L-14 -14 L-6 -8.5 L0 -17.5 L6 -8.5 L14 -14 L12 0 Z',
   observes: 'M-13 -5 Q0 -19 13 -5 Q0 9 -13 -5 Z M-2 -5 a2 2 0 1 0 4 0 a2 2 0 1 0 -4 0 Z',

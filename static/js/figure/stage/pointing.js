@@ -33,7 +33,7 @@ export class Pointing {
     stage.root.append(this.button);
     gestures(stage.root, this);
     stage.svg.addEventListener('keydown', (/** @type {KeyboardEvent} */ e) => this.key(e));
-    // Not on the SVG, which Chromium would then make a tab stop.
+    // Listen on the root, because Chromium makes an SVG with a focus listener a tab stop.
     stage.root.addEventListener('focusin', (/** @type {any} */ e) => {
       const id = e.target.closest('[data-node]')?.dataset.node;
       if (id && e.target.matches(':focus-visible')) this.ctx.selection.set({node: id});

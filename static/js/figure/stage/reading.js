@@ -53,7 +53,8 @@ export function moneyLine({accounts, notes}, t) {
   return [...balances, ...notes.map(({text}) => text)].join('; ');
 }
 
-/** What the shelves show beyond the table. @param {Board} board @param {Ctx['i18n']['t']} t */
+/** Returns the lines for screen readers about what the table leaves out: the accounts' balances, and the lens's `spoken`
+ * lines. @param {Board} board @param {Ctx['i18n']['t']} t */
 const markLines = ({money, spoken = []}, t) => [...(money ? [moneyLine(money, t)] : []), ...spoken];
 
 /** @param {Board} board @param {Ctx['i18n']['t']} t */

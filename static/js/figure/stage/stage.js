@@ -76,7 +76,8 @@ export class Stage {
     root.append(this.swap);
     this.names = '';
     /** The nodes at whose empty labels the ring's line is closed. @type {string|null} */ this.unlabelled = null;
-    /** Which transaction the board shows, and so the ring. @type {import('../../types.js').Fields|undefined} */
+    /** Identifies the transaction that the board shows. The ring shows the same one.
+     * @type {import('../../types.js').Fields|undefined} */
     this.about = undefined;
     /** Whose request a lesson's phases follow. */
     this.asker = '';

@@ -1,10 +1,10 @@
-/** The messages of *Details* as shapes instead of on a canvas, for pictures that are printed or saved. */
+/** Draws the messages of *Details* as SVG elements instead of on a canvas, for pictures that are printed or saved. */
 
 import {svg} from '../../core/dom.js';
 import {cross, dot, drawShapes, heading, lineColour, outline, route, spoken} from './glyphs.js';
 
-/** What the stage has on its canvas, as elements: lines, then dots, then pills.
- * @param {import('./messages.js').Messages} messages @param {Element} root */
+/** Adds the messages on the stage's canvas to `root` as SVG elements: first their lines, then their dots, then their
+ * labels. @param {import('./messages.js').Messages} messages @param {Element} root */
 export function drawMessages({figures, gone}, root) {
   const all = [...gone, ...figures];
   const layer = (/** @type {{left: number}} */ {left}) =>

@@ -1,4 +1,4 @@
-/** What can be touched on the stage of *Details*. */
+/** The positions and hit tests for everything that can be clicked or touched in the picture *Details*. */
 
 import {leaders} from '../../core/leaders.js';
 import {linkAt} from './links.js';

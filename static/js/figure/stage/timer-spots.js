@@ -1,36 +1,41 @@
-/** Where the targets stand that fire a ring's timers. */
+/** Places the buttons that make a server's timer run out, in the picture *Details*. */
 
 import {discsOf, distanceTo} from './labels.js';
 
 /** @import {Ctx} from '../../types.js' */
 /** @import {Layout} from './layout.js' */
 
-/** From a disc's rim to the middle of its timer's target, and that target's radius; and the radius of what is seen of it. */
+/** `TIMER_PX` is the radius of a button's touch area, and the distance from the disc's rim to the button's centre.
+ * `ICON_PX` is the radius of its visible icon. */
 const TIMER_PX = 22,
   ICON_PX = 14;
-/** The directions in which a target is tried, in sixteenths of a turn from the one that leaves the ring. */
+/** The directions that are tried for a button, in sixteenths of a turn. 0 points away from the ring's centre. */
 const TURNS = [0, 1, -1, 2, -2, 3, -3, 4, -4, 5, -5, 6, -6, 7, -7, 8];
-/** Where no direction is free, they are tried again this much further out. */
+/** The extra distances from the disc that are tried. The second is used only if every direction is crowded at the first. */
 const FURTHER_PX = [0, 14];
 
-/** Where words may stand. @param {Layout} box @returns {import('./labels.js').Area[]} */
+/** Returns the areas that are reserved for the labels of servers and clients.
+ * @param {Layout} box @returns {import('./labels.js').Area[]} */
 const wordAreas = ({nodes, clients}) => Object.values({...nodes, ...clients}).flatMap(({label}) => label ?? []);
 
-/** Discs, crowns and the signs on their rims. @param {Layout} box */
+/** Returns the circles that a button must not cover: the discs of servers and clients, their crowns, and the signs on their
+ * rims. @param {Layout} box */
 const discsIn = ({nodes, clients, r, clientR}) => [
   ...Object.values(nodes).flatMap(({x, y}) => [...discsOf({x, y}, r), {x: x + 0.9 * r, y: y - 0.75 * r, r: 0.4 * r}]),
   ...Object.values(clients).map(({x, y}) => ({x, y, r: clientR})),
 ];
 
-/** The places at which messages between a server and the others pass its timer's possible places. @param {Layout} box @param {string} id */
+/** Returns circles on the links from a server to the other servers. Its button avoids them, so that it does not cover
+ * messages. @param {Layout} box @param {string} id */
 function linksAt({nodes, r}, id) {
   const {x, y} = nodes[id];
   const angles = Object.keys(nodes).flatMap(to => (to === id ? [] : Math.atan2(nodes[to].y - y, nodes[to].x - x)));
   return angles.map(to => ({x: x + (r + TIMER_PX) * Math.cos(to), y: y + (r + TIMER_PX) * Math.sin(to), r: TIMER_PX}));
 }
 
-/** A timer's target stands as far outside the ring as it can without covering anything. Its place depends only on the
- * layout, so that it does not move from under the pointer. @param {Layout} box @param {string} id */
+/** Returns the position of a server's timer button: in the most outward direction in which it covers nothing. The position
+ * depends only on the layout, so that the button does not move from under the pointer.
+ * @param {Layout} box @param {string} id */
 export function timerSpot(box, id) {
   const {x, y, angle} = box.nodes[id];
   const [areas, discs, away] = [wordAreas(box), [...discsIn(box), ...linksAt(box, id)], box.r + TIMER_PX];

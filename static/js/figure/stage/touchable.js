@@ -1,4 +1,4 @@
-/** Which messages count as one while time stands. */
+/** Decides which identical messages are drawn and clicked as one while the run is paused. */
 
 /** @import {Ctx, Message} from '../../types.js' */
 

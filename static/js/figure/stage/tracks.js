@@ -79,7 +79,8 @@ export function awayFrom(a, b, point) {
   return distance(point, mix(a, b, Math.max(0, Math.min(1, part))));
 }
 
-/** An arrow runs through its pill, and that must not lead it through a node.
+/** Whether a message's label (its pill) fits at this position. The message's arrow is bent to run through the label, so the
+ * position is refused if that would lead the arrow through a node that the straight arrow misses.
  * @param {Room} room @param {Said} one @param {Point} centre @param {Size} size */
 function hasRoomOnWay(room, one, centre, size) {
   const {l, m} = one;

@@ -1,4 +1,5 @@
-/** While a write is at stake, a story tells only the election and what that does to the write, and then its answer. */
+/** Shortens a story about whether a write survives. The story keeps the election, its effect on the write, and the final
+ * answer. */
 
 import {isSameRequest} from '../../lenses/stories/cues.js';
 
@@ -11,7 +12,8 @@ import {isSameRequest} from '../../lenses/stories/cues.js';
 /** The phases that an answer makes needless: how requests travel, and how the logs are repaired and committed. */
 const IMPLIED = ['request', 'repair', 'commit'].map(name => `beat.phase.${name}`);
 
-/** The beats of those phases that show how an answer comes about: an inherited entry is committed, or an entry is removed. */
+/** Matches the beats of the `IMPLIED` phases that are kept, because they show how the outcome comes about: a new leader
+ * commits an entry of an earlier term, or an entry is removed. */
 const DECISIVE = /\.(inherits|truncates|replaced)$/;
 
 /** Without a look-ahead a story may end before the write's fate, and with a seeded bug the steps are its point.
@@ -45,8 +47,8 @@ const isOtherSuccess = ({key, params}, answer, {conclusion}) =>
   conclusion.some(it => it.key === key && it.outcome === 'majority') &&
   !isSameRequest(params.op, answer.params.op);
 
-/** Whether a beat says that a majority follows a leader whose election is told already. So does the reply to the write.
- * @param {Narration} beat @param {Narration[]} beats */
+/** Whether a beat only repeats that a server leads, after an earlier beat has described its election. The reply to the
+ * write shows that anyway. @param {Narration} beat @param {Narration[]} beats */
 const isConfirmedLeader = (beat, beats) =>
   beat.phase === 'beat.phase.leader' &&
   beats.slice(0, beats.indexOf(beat)).some(it => it.phase === beat.phase && it.params.leader === beat.params.leader);

@@ -1,5 +1,6 @@
-/** The story of a claim of *Show me…*: one beat for each sentence of its script. A beat plays from the sentence before up to
- * its own moment, and rests there. The protocol's own story adds what the picture counts, such as a majority. */
+/** Builds the story for a claim of *Show me…*, with one beat for each sentence of its script. A beat plays from the time
+ * of the previous sentence to the time of its own, and rests there. Tallies, such as the votes of a majority, are taken
+ * from the protocol's generated story. */
 
 import {bodyOf, endedBy} from '../../core/events.js';
 import {movementMs} from './motion.js';
@@ -12,7 +13,8 @@ import {beatsOf, flightsIn} from './timing.js';
 /** @import {Plan} from './plan.js' */
 /** @import {Beat, Cells, Narration, Origin} from './types.js' */
 
-/** A sentence tells where its beat ends, so the picture gets there while most of the reading is still to come. */
+/** The longest wall time for which a beat moves. Its sentence describes the state at the beat's end, so the picture
+ * should get there early in the reading. */
 const LONGEST_MOVEMENT_MS = 2200;
 
 /** @param {Beat} beat @returns {Beat} */
@@ -21,7 +23,8 @@ function hastened(beat) {
   return {...beat, segments: beat.segments.map(([to, speed]) => [to, speed * factor])};
 }
 
-/** The last message that has arrived in a run, of the type and on the link that a sentence points at. Else a lost one, or 0.
+/** Returns the id of the last message delivered in `run` that has the type and link that a sentence points at. If none was
+ * delivered, returns the id of the last such message that was lost, or 0.
  * @param {string[]} pointers @param {Run} run @param {Run} whole */
 function messageIn(pointers, run, whole) {
   const [src, dst] = pointers.find(it => it.includes('->'))?.split(/\s*->\s*/) ?? [];
@@ -32,7 +35,9 @@ function messageIn(pointers, run, whole) {
   return lastOf('deliver') ?? lastOf('drop') ?? 0;
 }
 
-/** What the protocol's own story is counting at the end of a run, unless that was complete before. @param {Run} run @param {import('./types.js').Cue[]} cues */
+/** Returns the tally (`slots`, `band`) and the transaction that the protocol's generated story shows at the end of a run. A
+ * tally that was already complete when the run began is left out.
+ * @param {Run} run @param {import('./types.js').Cue[]} cues */
 function countedIn({began, end}, cues) {
   const due = cues.filter(({from}) => from <= end);
   const last = due.findLast(it => it.slots || it.band);
@@ -64,7 +69,7 @@ function narrationOf(said, pointers, run, whole) {
   };
 }
 
-/** Null if somebody has interfered before the last sentence.
+/** Returns the plan of a claim's story, or null if the script does not reach its last sentence because somebody has acted.
  * @param {Ctx} ctx @param {Origin} origin from the room's beginning on @param {Future} future @returns {Plan|null} */
 export function claimPlan({store, lenses, lens}, origin, future) {
   /** @type {import('../../core/wire.js').ScriptStep[]} */ const script = store.room.config.script ?? [];

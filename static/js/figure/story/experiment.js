@@ -27,8 +27,8 @@ const ASKS = new Set(['request', 'order', 'timeout']);
 /** What was done to a message, by the kind of its event. @type {Record<string, string>} */
 const MISHAPS = {drop: 'drop', hold: 'hold', reschedule: 'delay', send: 'duplicate'};
 
-/** These nodes, after those of an earlier experiment in the same burst.
- * @param {Experiment|undefined} earlier @param {number} time @param {string[]} nodes @returns {string[]} */
+/** Returns the restarted nodes. If the earlier experiment began less than `BURST_US` ago, the nodes that it restarted come
+ * first. @param {Experiment|undefined} earlier @param {number} time @param {string[]} nodes @returns {string[]} */
 function restartedAfter(earlier, time, nodes) {
   const isBurst = earlier && nodes.length && time - earlier.began < BURST_US;
   return [...new Set(isBurst ? [...earlier.restarted, ...nodes] : nodes)];
@@ -53,7 +53,8 @@ export class Experiment {
     /** The servers' timers that were chosen to run out first. After a fault, they only decide how that ends. */
     this.timers = own.filter(e => e.kind === 'timeout' && !before.nodes[e.node]?.client);
     const open = earlier?.asked?.isOver ? undefined : earlier?.asked;
-    // Side by side, a trap that is set for the other side's request also interrupts this side's.
+    // With two protocols side by side, a trap (such as a crash at the next write) that is set for the other protocol's
+    // request also interrupts this one's.
     const isTrapShared = open && direct.some(e => e.kind === 'request' && !this.concerns(e));
     const isFault = (/** @type {TraceEvent} */ {kind}) => FAULTS.has(kind) || (isTrapShared && kind === 'trap');
     const faults = [...direct.filter(isFault), ...own.filter(e => mishapOf(e, before))];

@@ -1,6 +1,6 @@
 /**
- * Lets the messages of a sentence fly until they have landed, so that the picture rests on what they have done. The beat keeps
- * the moment at which they are on their way as `parksAt`, and the next beat begins there.
+ * Extends each beat until the messages of its sentence have arrived, so that the picture rests on their effect. The beat's
+ * original end, at which they are still in flight, is kept as `parksAt`, and the next beat begins there.
  */
 
 import {endedBy} from '../../core/events.js';
@@ -13,14 +13,17 @@ import {isOfWave} from './waves.js';
 /** @import {Event as TraceEvent, Message} from '../../types.js' */
 /** @import {Lenses} from '../lenses.js' */
 /** @import {Beat, Segment} from './types.js' */
-/** From `start` to `end`, a wave is played at this speed. @typedef {{start: number, end: number, speed: number}} Flight */
+/** The virtual time from `start` to `end` in which a wave of messages flies, and the speed at which that time is played.
+ * @typedef {{start: number, end: number, speed: number}} Flight */
 
-/** How long a wave flies, in wall ms. */
+/** The wall time that a wave's flight takes on screen: for plain messages, for replies, and for messages that carry an
+ * entry. */
 const FLIGHT_MS = {message: 900, reply: 700, entry: 1400};
-/** The events that are no consequence of a message's arrival. */
+/** The kinds of events that are not caused by a message's arrival. */
 const OWN_CAUSES = new Set(['command', 'request', 'order', 'crash', 'restart', 'pause', 'resume', 'network', 'say']);
 
-/** The messages of a stretch of trace. The store may not have its events yet. */
+/** Looks up the messages and events of a stretch of the trace. The stretch may be a look-ahead, whose events the store
+ * does not have yet. */
 export class Traffic {
   /** @param {Pick<import('./run.js').Stretch, 'before'|'events'>} stretch @param {Pick<import('../../types.js').Ctx, 'store'|'lenses'>} ctx */
   constructor({before, events}, {store, lenses}) {
@@ -36,13 +39,13 @@ export class Traffic {
     return this.bySeq.get(seq) ?? this.store.event(seq);
   }
 
-  /** @param {number} id of one of its messages */
+  /** Returns all messages of the wave that a message belongs to. @param {number} id of the message */
   waveOf(id) {
     const member = this.messages.find(m => m.id === id);
     return member ? this.messages.filter(m => isOfWave(m, member, this.lenses.of(member.service), this)) : [];
   }
 
-  /** The waves that the sentences of a beat are about. @param {Beat} beat */
+  /** Returns the messages that a beat's sentences are about, each with the rest of its wave. @param {Beat} beat */
   toldIn({narrations = {}}) {
     return Object.values(narrations).flatMap(({message}) => this.waveOf(message));
   }
@@ -77,8 +80,9 @@ function flightMs([m], lenses) {
   return entries?.length || txns?.length || txn?.command || value || command ? FLIGHT_MS.entry : FLIGHT_MS.message;
 }
 
-/** A sentence stays beyond the beginning of the next one only while nothing happens but the landing of its own wave. That of a
- * fault does not, because it speaks of the cluster as the fault has left it.
+/** Returns the latest virtual time at which a beat may rest. It may run past the start of the next sentence only while
+ * nothing happens except the arrival of its own messages. A beat about a fault may not, because its sentence describes the
+ * cluster just after the fault.
  * @param {Beat[]} beats this one and those after it @param {Message[]} wave @param {Traffic} traffic */
 function latestRest([beat, next, following], wave, traffic) {
   const replacedAt = beginningOf(next, beat);
@@ -91,7 +95,8 @@ function latestRest([beat, next, following], wave, traffic) {
   return Math.min(foreign - 1, latestStart(next, following, traffic));
 }
 
-/** How far the picture may have come when a beat begins: its messages are still on their way, and its sentence still holds.
+/** Returns the latest virtual time that the picture may already show when this beat begins. At that time the beat's
+ * messages must still be in flight, and its sentence must still be true.
  * @param {Beat} beat @param {Beat|undefined} next @param {Traffic} traffic */
 function latestStart(beat, next, traffic) {
   const end = endOf(beat);
@@ -102,13 +107,15 @@ function latestStart(beat, next, traffic) {
 /** @param {Beat} beat */
 const isOfFault = ({narrations = {}}) => Object.values(narrations).some(({phase}) => phase === 'beat.phase.fault');
 
-/** When the first new sentence of a beat begins. Side by side, one stage may keep its own. @param {Beat} beat @param {Beat} before */
+/** Returns the virtual time at which a beat's first new sentence begins. With two stages side by side, one of them may keep
+ * its sentence from the beat `before`. @param {Beat} beat @param {Beat} before */
 function beginningOf({narrations = {}}, before) {
   const fresh = Object.entries(narrations).filter(([service, it]) => it !== before.narrations?.[service]);
   return Math.min(...fresh.map(([, {from}]) => from));
 }
 
-/** Plays a part of some segments at a flight's speed. @param {Segment[]} segments @param {number} from where they begin
+/** Returns the segments with the flight's span of time set to the flight's speed.
+ * @param {Segment[]} segments @param {number} from where they begin
  * @param {Flight} flight @returns {Segment[]} */
 function withFlight(segments, from, {start, end, speed}) {
   const last = segments.at(-1)?.[0] ?? from;

@@ -45,7 +45,8 @@ export const MIN_REST_MS = 450;
 /** The same after a beat that has no sentence to read. */
 const SILENT_REST_MS = 100;
 
-/** Next goes on from this far behind a stop, which passes the slow segment of a rest on an answer (timing.js). */
+/** Next resumes this much virtual time after a stop. That skips the very slow segment in which a beat rests on a
+ * client's answer (`MIDWAY_US` in timing.js). */
 const PAST_STOP_US = 2;
 
 /** @type {State} */
@@ -61,17 +62,20 @@ export const lengthMs = (beat, {appearsMs, readMs}, enteredMs = 0) =>
     Math.max(appearsMs, enteredMs) + readMs,
   );
 
-/** When the messages of a beat park, or else when it stops moving. @param {Beat} beat */
+/** Returns the wall time from a beat's start to `parksAt`, where its messages are shown in flight. Without `parksAt`, it is
+ * the time until the beat stops moving. @param {Beat} beat */
 const parkMs = beat => msUntil(beat, beat.parksAt ?? Infinity);
 
-/** Where a beat stands for somebody who steps. It is above 0, which stands for "not begun". @param {Beat} beat */
+/** Returns the elapsed wall time at which a beat stands still when the user steps through a story. It is always above 0,
+ * because 0 means that the beat has not begun. @param {Beat} beat */
 export const restMs = beat =>
   beat.parksAt === undefined ? movementMs(beat) + 1 : Math.max(Number.MIN_VALUE, parkMs(beat));
 
 /** @param {State} state */
 export const isLast = ({beats, index}) => index === beats.length - 1;
 
-/** Whether the beat on screen has come to where it can stand. @param {State} state */
+/** Whether the current beat has reached `parksAt`, or the end of its movement if it has no `parksAt`.
+ * @param {State} state */
 export const hasMoved = ({beats, index, elapsedMs}) => beats.length > 0 && elapsedMs >= parkMs(beats[index]);
 
 /** @param {State} state */
@@ -133,20 +137,22 @@ function onTick(state, {ms, pace, reading, knownUs = Infinity}) {
   return beat.waits ? [{...later, name: 'waiting'}, []] : onNext(later);
 }
 
-/** A beat that has been cut short can have stops outside its movement, from which Next could not move on. @param {Beat} beat */
+/** Returns the stops that lie within a beat's movement. A beat that has been cut short can have others, from which Next
+ * could not move on. @param {Beat} beat */
 const stopsIn = beat => (beat.stops ?? []).filter(({from}) => beat.start <= from && from < endOf(beat));
 
-/** Where the pace *Step* waits before a beat's end. @param {Beat} beat */
+/** Returns the elapsed wall times within a beat at which the player waits at the pace *Step*. @param {Beat} beat */
 const stopsMs = beat => [
   ...stopsIn(beat).map(({from}) => msUntil(beat, from)),
   ...(beat.parksAt === undefined ? [] : [restMs(beat)]),
 ];
 
-/** The stop at which it stands, if any. @param {State} state */
+/** Returns the stop at which the player is standing, if there is one. @param {State} state */
 export const stopOf = ({beats, index, elapsedMs}) =>
   stopsIn(beats[index]).find(({from}) => msUntil(beats[index], from) === elapsedMs);
 
-/** Whether the messages of the beat on screen have flown on from where they park. @param {State} state */
+/** Whether the current beat has played past `parksAt`, the moment at which its messages are shown in flight.
+ * @param {State} state */
 export const hasPassedPark = ({beats, index, elapsedMs}) =>
   beats[index]?.parksAt !== undefined && elapsedMs > restMs(beats[index]);
 

@@ -5,7 +5,8 @@
 /** The virtual time at which a beat rests. @param {Beat} beat */
 export const endOf = ({start, segments}) => segments.at(-1)?.[0] ?? start;
 
-/** A beat that ends where its messages park, and has no other stops. @template {Beat} T @param {T} beat @returns {T} */
+/** Returns a copy of a beat that has no stops and ends at `parksAt`, while its messages are still in flight.
+ * @template {Beat} T @param {T} beat @returns {T} */
 export function untilParked(beat) {
   const {segments, parksAt = Infinity} = beat;
   const kept = segments.filter((_, i) => (segments[i - 1]?.[0] ?? beat.start) < parksAt);

@@ -61,7 +61,7 @@ export class Player {
     this.send({type});
   }
 
-  /** Returns to where the messages of the sentence on screen are on their way. */
+  /** Goes back to the moment at which the current sentence's messages are in flight. */
   park() {
     this.send({type: 'park'});
   }

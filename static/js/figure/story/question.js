@@ -25,7 +25,8 @@ const LEVELS = ['whatif.levels', 'whatif.levels.n'];
 /** The recipes of the tree's buttons that have words of their own. */
 const RECIPES = ['lock-demo', 'subscribe', 'member', 'election-demo'];
 
-/** The rarer faults that have words of their own. Any other command is quoted. */
+/** Patterns for the commands of rarer faults that have their own wording in a question. A command without a wording is
+ * quoted as typed. */
 const PLAIN_FAULTS = {
   'before-save': /^crash (?<node>\w+) before save$/,
   'after-save': /^crash (?<node>\w+) after save$/,
@@ -60,10 +61,10 @@ export function questionOfMarks(view, marks) {
   return asked(clauses.length ? joined('and', clauses) : undefined);
 }
 
-/** The question of the latest actions, or null if they ask none. It names their protocols if there are several, and the
- * write at stake if the action that began with it is left out.
+/** Returns the “What if…?” question for the latest actions, or null if they ask none. It names the protocols if the actions
+ * concern several. If earlier actions are left out for brevity, it names the write at stake.
  * @param {Pick<Ctx, 'store'> & Partial<Pick<Ctx, 'lenses'>>} ctx @param {LoggedAction[]} actions
- * @param {LoggedAction|null} [pose] marks that still wait */
+ * @param {LoggedAction|null} [pose] faults that the user has arranged but not yet run */
 export function questionOf({store, lenses}, actions, pose) {
   const told = actionsToTell({store}, actions, pose);
   const all = withoutPractice(store, latest(told, pose));
@@ -96,7 +97,7 @@ export function questionOf({store, lenses}, actions, pose) {
   return asked(wholes.length ? joined('then', wholes) : undefined, entry);
 }
 
-/** The name of the write that the last action's answer is about.
+/** Returns the name of the write whose survival the last action puts in question, such as `x=8`.
  * @param {Pick<Ctx, 'store'|'lenses'>} ctx @param {LoggedAction[]} actions @returns {string|undefined} */
 function writeAtStake({store, lenses}, actions) {
   const {origin, tab} = actions[actions.length - 1];

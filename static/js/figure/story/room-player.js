@@ -412,7 +412,8 @@ export class RoomPlayer extends StagePlayer {
     } else if (type === 'back' && !this.isPreparing) this.goBackAlone();
   }
 
-  /** The room has gone on with the picture, so the moment at which messages park lies in its past. */
+  /** Goes back to the moment at which the current sentence's messages are in flight. A room that follows this page is
+   * already past that moment, so this counts as going back. */
   park() {
     this.hasGoneBack ||= this.session.name === 'leading';
     super.park();

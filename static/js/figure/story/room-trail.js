@@ -1,5 +1,6 @@
-/** The trail under the caption of a room that has no row of controls, such as a class's wall or a challenge with its own moves.
- * It has the name of the present phase, and the forward button beside it. Its controls are the room's actions. */
+/** A story's progress bar (its trail), for rooms that have no row of controls, such as a class's projector or a
+ * challenge with its own moves. It stands under the caption, with the name of the current phase and the forward button.
+ * Its buttons run the room's actions. */
 
 import {h, hide, text} from '../../core/dom.js';
 import {Forward, moveByArrows} from './forward.js';
@@ -7,10 +8,12 @@ import {ACTIONS, Trail} from './trail.js';
 
 /** @import {Ctx} from '../../types.js' */
 
-/** Whether this tab has a story. After Undo, Back leads to the action before. @param {Ctx} ctx */
+/** Whether this tab has a story to step through. After Undo it has one too, because Back then leads to the previous action.
+ * @param {Ctx} ctx */
 const hasStory = ({playhead, hands}) => Boolean(playhead.player?.isOnThisTab || hands?.actionBehind);
 
-/** Between two stories a trail stays, and so does the keyboard's focus. @param {Ctx} ctx @param {boolean} wasShown */
+/** Whether the trail is shown. While the next story is being prepared, it stays as it was, so that the keyboard's focus is
+ * not lost. @param {Ctx} ctx @param {boolean} wasShown */
 export function showsTrail(ctx, wasShown) {
   const {player, roomPlayer, telling, following} = ctx.playhead;
   const isComing = roomPlayer?.isPreparing || telling || (roomPlayer && roomPlayer.holder !== 'nobody');

@@ -192,14 +192,15 @@ async function upcoming(player, _, isWanted) {
   return {outcome: 'leading', plan: joined, future, index: earlier.beats.length};
 }
 
-/** The story of a claim, if an origin can be that of one. @param {Ctx} ctx @param {Origin} origin @param {Future} future */
+/** Returns the plan for a claim of *Show me…*. Returns null if the room is not a claim's, or if the story begins later than
+ * the room or with a user's action. @param {Ctx} ctx @param {Origin} origin @param {Future} future */
 async function planOfClaim(ctx, origin, future) {
   if (!isClaim(ctx.store) || origin.since || origin.actions.length) return null;
   return (await import('./claim.js')).claimPlan(ctx, origin, future);
 }
 
-/** The story of a claim, from the room's present on: at first, and after Undo of the action that had ended it.
- * @param {Ctx} ctx @returns {Promise<Answer>} */
+/** Returns a claim's story, positioned at the room's current time. It is used when the page opens, and after Undo of the
+ * action that interrupted the claim. @param {Ctx} ctx @returns {Promise<Answer>} */
 async function restOfClaim(ctx) {
   const {store, showing} = ctx;
   const [future] = await Promise.all([

@@ -111,7 +111,8 @@ export class StagePlayer extends Player {
     return undefined;
   }
 
-  /** A sentence stays until the next one appears, so its last part is read while the next beat begins to move.
+  /** Returns when a beat's sentence appears, and how long the beat waits for it to be read. That is less than the whole
+   * reading time, because the sentence stays on screen while the next beat begins to move.
    * @param {number} index @returns {Reading} */
   readingOf(index) {
     const {appearsMs, readMs} = this.wholeReadingOf(index);

@@ -1,4 +1,5 @@
-/** Gives each wave that no sentence is about a stop, at which the pace *Step* waits, so that its messages can be touched. */
+/** Adds a stop for each wave of messages that no sentence describes. At the pace *Step*, the player waits there, so that
+ * the user can click those messages. */
 
 import {endedBy} from '../../core/events.js';
 import {flying} from '../../lenses/stories/cues.js';
@@ -24,10 +25,11 @@ export function withStops(beats, traffic, answers) {
     /** @type {Narration[]} */ const stops = [];
     const passed = new Set();
     const [own] = Object.values(beat.narrations ?? {});
-    // A sentence about a wave also stands for what leads up to it, such as a client's new session.
+    // Add no stop once a sentence about messages has begun. It also covers what leads up to them, such as a client's new
+    // session.
     const latest = own?.message && beat !== beats.at(-1) ? Math.min(own.from, standsAt(beat)) : standsAt(beat);
     for (const m of untold.filter(({sent, arrives}) => arrives > beat.start && sent < standsAt(beat))) {
-      if (passed.has(m.type)) continue; // further rounds of the same messages
+      if (passed.has(m.type)) continue; // one stop for each type of message is enough in a beat
       const wave = traffic.waveOf(m.id).filter(it => untold.includes(it));
       const {to: time = 0} = flying(
         wave.map(it => ({...it, time: it.sent})),

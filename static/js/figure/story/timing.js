@@ -21,9 +21,9 @@ const ROUNDS_S = 6;
 export const LONGEST_FLIGHT_US = 50_000;
 /** The room accepts no more segments in one beat. */
 export const MAX_SEGMENTS = 32;
-/** The slowest speed that it accepts: one virtual µs in a second. */
+/** The slowest speed that the room accepts: one virtual µs in a second. */
 export const SLOWEST = 1e-6;
-/** The virtual time that passes while a beat rests on an answer. */
+/** The virtual time that passes while the picture stands almost still, to show a client's answer in flight. */
 const MIDWAY_US = 2;
 /** The rules by which a client takes its answer. */
 const ANSWERED = ['answered', 'answer-to'];
@@ -75,8 +75,8 @@ export function beatsOf(tracks, began, flights, speed) {
   }
 }
 
-/** Lets the last beat run on, under its sentence, until the cluster has settled. What is sent meanwhile, such as a new leader's
- * first entry, is seen to fly if the beat has segments to spare.
+/** Extends the last beat, with its sentence still shown, until the cluster has settled. Messages sent meanwhile, such as a
+ * new leader's first entry, are slowed down to be visible, unless the beat would then exceed `MAX_SEGMENTS`.
  * @param {Beat[]} beats @param {number} settled @param {number} speed the room's usual one @param {Span[]} [flights] @returns {Beat[]} */
 export function untilSettled(beats, settled, speed, flights = []) {
   const last = beats.at(-1);

@@ -1,11 +1,12 @@
-/** A wave is what a sentence can be about: the messages that one node sends together, or the replies that come back to one. */
+/** Groups messages into waves. A wave is the messages of one type that a node sends at the same time, or the replies
+ * that are in flight to one node together. A sentence describes a whole wave. */
 
 import {requestOf} from '../stage/effects.js';
 import {isIdle} from '../stage/weight.js';
 
 /** @import {Ctx, Lens, Message} from '../../types.js' */
 
-/** Whether a message says nothing new: a heartbeat, or a yes to one.
+/** Whether a message carries no news, such as a heartbeat or a positive reply to one.
  * @param {Message} m @param {Lens} lens @param {Pick<Ctx['store'], 'event'>} trace */
 export function isRoutine(m, lens, trace) {
   const store = /** @type {Ctx['store']} */ (trace);
