@@ -10,11 +10,11 @@ from starlette.datastructures import Headers
 
 WEIGHT = re.compile(r"q=(0(\.\d*)?|1(\.0*)?)")
 MAX_SMALL_JSON_BYTES = 48_000
-"""Brotli at its usual quality takes about a millisecond for each kilobyte, once. This is enough for the texts
-of a room."""
+"""JSON up to this size, which includes a room's texts, is compressed with Brotli at its usual quality. That
+takes about a millisecond for each kilobyte, and is done only once."""
 MAX_BROTLI_JSON_BYTES = 300_000
 QUICK_QUALITY = 6
-"""For JSON between these two sizes, such as a lesson's recording."""
+"""The faster Brotli quality for JSON between the two sizes above, such as a lesson's recording."""
 
 ENCODINGS: dict[str, Callable[[bytes], bytes]] = {"gzip": partial(gzip.compress, compresslevel=9, mtime=0)}
 """The compressions on offer, the best first."""

@@ -41,7 +41,8 @@ def frame_headers(by: list[str]) -> dict[str, str]:
 
 
 def drawing_headers(headers: dict[str, str]) -> dict[str, str]:
-    """Return these headers for an SVG. It cannot fetch a font, so one style rule may hold ours."""
+    """Return the headers with a Content-Security-Policy for an SVG picture. An SVG image cannot fetch a font,
+    so the policy allows the one inline style rule that embeds ours."""
     digest = b64encode(sha256(font_rule().encode()).digest()).decode()
     policy = headers["Content-Security-Policy"].replace("font-src 'self'", "font-src data:")
     policy = policy.replace("style-src 'self'", f"style-src 'sha256-{digest}'")

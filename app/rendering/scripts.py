@@ -13,7 +13,8 @@ from app.rendering.file_versions import static_version
 from app.resources import STATIC
 
 _JOINING = Lock()
-"""When a lecture hall opens a new page at once, one request parses its modules, and the others wait."""
+"""Held while a page's modules are parsed. When many students open a new page at once, one request does that
+work and the others wait for it."""
 
 
 @dataclass(frozen=True)

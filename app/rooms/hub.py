@@ -37,8 +37,8 @@ FINE_TICK = 0.01  # seconds between two, while a real client waits for an answer
 REST = 0.5  # seconds between two while no room has anybody: only what is to be kept or closed can be due
 CLASS_SHARE = 0.2  # of the places for rooms, which visitors' new rooms leave free
 SHIPPED_ROOMS_FACTOR = 10
-"""So many times as many rooms may be made of a shipped lesson, claim or size. Those cost little to make, and
-a lecture hall opens them at the same time, from one address."""
+"""Multiplies the limit on new rooms for those made from a shipped lesson, a claim or a standard cluster size.
+They are cheap to make, and a whole lecture hall may open them at once from one address."""
 TIDY_EVERY = 600.0
 WRONG_AT_ONCE, WRONG_A_SECOND = 60, 0.5  # wrong tokens taken from one address
 LONGEST_TICK = 0.25  # seconds of wall time; after a longer stop, time goes on from where it was

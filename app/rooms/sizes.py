@@ -1,4 +1,4 @@
-"""Clusters like the live one, with any of the numbers of servers that a room offers."""
+"""Makes clusters like the live room's, with 3, 4, 5 or 7 servers."""
 
 from functools import cache
 from typing import Literal, get_args
@@ -19,8 +19,8 @@ USUAL: Size = 5
 
 @cache
 def quiet_config(servers: Size) -> ClusterConfig:
-    """Return the live room's configuration for so many servers, and without its steady load: only what people
-    do happens. As there, a bare majority accepts the first value of Paxos."""
+    """Return the live room's configuration for this number of servers, without its background load, so that
+    only users cause requests. As in the live room, the first Paxos value is accepted by a bare majority."""
     values = read_file(SCENARIOS / "live.toml").config.model_dump(by_alias=True, exclude_none=True)
     minority = [f"drop Accept * -> n{2 + i} on paxos if any" for i in range((servers - 1) // 2)]
     for step in values["script"]:
@@ -30,7 +30,8 @@ def quiet_config(servers: Size) -> ClusterConfig:
 
 
 def opened_cluster(hub: Hub, servers: Size = USUAL) -> tuple[dict[str, str], Timeline]:
-    """Return the title of such a room, and its run once the leaders are elected and the first writes done."""
+    """Return the title and the timeline for a new room with this number of servers. The timeline has already
+    run until the leaders are elected and the first writes are done."""
     timeline = hub.timeline(quiet_config(servers).model_copy(update={"seed": hub.settings.live_seed}))
     timeline.advance(OPENING_US)
     if servers == USUAL:

@@ -72,7 +72,7 @@ class Story:
 
     @property
     def is_at_answer(self) -> bool:
-        """Whether its last sentence is on screen, and is an experiment's answer."""
+        """Whether the story's last sentence is on screen, and says whether a write has survived."""
         is_at_end = 0 < len(self.steps) == self.count and self.position in (None, self.count - 1)
         return is_at_end and any("ending" in beat.params for beat in self.steps[-1].beats.values())
 

@@ -134,10 +134,10 @@ class Services(State):
 
 
 async def _prepare_later(sources: bool) -> None:
-    """Join the script of frames, in which the glossary's answers play. Then read all scenarios, because some
-    pages need them all and should not wait for them. This begins only after `SETTLED` seconds, so that the
-    first page, which needs neither, does not wait, and goes on one by one, so that the rooms hardly notice.
-    If the scenarios cannot be read now, the page that needs them says why not."""
+    """Warm two caches after start-up: the script of embedded players, which the glossary uses, and all
+    shipped scenarios, which some pages need at once. The work begins after `SETTLED` seconds, so that it does
+    not delay the first page, and pauses between scenarios, so that it does not slow the rooms. Errors in
+    scenarios are ignored here, because the page that needs them reports them."""
     await asyncio.sleep(SETTLED)
     if not sources:
         await join_ahead("learn/embed-main.js")

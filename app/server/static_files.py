@@ -36,7 +36,7 @@ class StaticFiles(PageFiles):
 
 
 async def join_ahead(entry: str) -> None:
-    """Join a page's script before anybody asks for it."""
+    """Bundle and compress a page's script in advance, so that the first request for it does not wait."""
     for encoding in ENCODINGS:
         await _join(_bundle_at, entry, static_version().name, encoding)
 

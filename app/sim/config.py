@@ -78,8 +78,9 @@ class ClusterConfig(Strict):
 
     @model_serializer(mode="wrap")
     def _without_unused_keys(self, serialize: SerializerFunctionWrapHandler):  # type: ignore[no-untyped-def]
-        """Keep other configurations as earlier releases wrote them, and can read them. A return type would
-        replace the schema."""
+        """Leave out `interruptible` when it is false, so that earlier releases can still read the
+        configuration. This method has no return type, because pydantic would use that in place of the model's
+        schema."""
         return {key: value for key, value in serialize(self).items() if value or key != "interruptible"}
 
     @field_validator("services")

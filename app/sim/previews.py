@@ -114,6 +114,6 @@ def _run(config: ClusterConfig, until: int, most: int) -> bytes:
 
 
 def directing_steps(config: ClusterConfig) -> list[dict[str, Any]]:
-    """Return the sentences of a script that say what the picture shows, or where it rests."""
+    """Return the steps of a script that direct the picture: those with `point`, `topics` or `rest`."""
     directing = (step for step in config.script if step.point is not None or step.topics or step.rest)
     return [step.model_dump(include={"say", *POINTING}) for step in directing]

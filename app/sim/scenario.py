@@ -29,7 +29,7 @@ MUSEUM = "museum"
 PRODUCTION = "production"
 """The folder of incidents that were reported, each with its cure beside it."""
 SHOW_ME = "show-me"
-"""The folder of the claims that a tab's *Show me…* lists."""
+"""The folder of the scenarios that the tabs' *Show me…* menus list."""
 ELSEWHERE = (MUSEUM, PRODUCTION, SHOW_ME, "foundations", "cap")
 """The folders whose scenarios have a page of their own; the others are shown with their protocol."""
 LONGEST_SHOWN = 300_000_000

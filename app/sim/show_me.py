@@ -1,4 +1,5 @@
-"""The claims of a course that each tab's *Show me…* lists. They are in scenarios/show-me.toml."""
+"""Loads the claims from scenarios/show-me.toml. A claim is a statement from a distributed systems course,
+with a scenario that demonstrates it. Each tab lists its claims under *Show me…*."""
 
 from functools import cache
 from typing import Literal
@@ -12,11 +13,11 @@ from app.sim.scenario import Scenario, shipped_scenario
 
 class Claim(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     name: str
-    """That of its scenario."""
+    """The name of the claim's scenario."""
     tab: Literal["2pc", "3pc", "paxos", "raft", "zab", "znodes", "nwr"]
     lesson: str
     names: tuple[str, ...]
-    """What else courses call it, in any language."""
+    """Other names that courses use for the claim, in any language."""
 
     @property
     def scenario(self) -> Scenario:
@@ -29,7 +30,7 @@ class Claim(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
 @cache
 def claims() -> dict[str, Claim]:
-    """Return the claims by name, in the order of the lists."""
+    """Return all claims by name, in the order in which *Show me…* lists them."""
     tables = msgspec.toml.decode((SCENARIOS / "show-me.toml").read_bytes())
     return {name: msgspec.convert({"name": name, **table}, Claim) for name, table in tables.items()}
 

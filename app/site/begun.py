@@ -28,8 +28,8 @@ SIZE_NAMES = {f"{it}-servers": it for it in SIZES}
 
 
 async def beginnings(app: FastAPI, name: str) -> dict[str, bytes]:
-    """Return the files with which a page shows the live room, another size of it, the first room of a
-    protocol, or a scenario, by their names."""
+    """Return the files, by file name, that let a page show a room before the application has loaded. `name`
+    is the live room, a cluster size such as `3-servers`, a protocol or a scenario."""
     if name in SIZE_NAMES:
         size = {"servers": SIZE_NAMES[name]}
         room = await _make_room(app, size)
@@ -83,7 +83,8 @@ def _run(room: Room) -> bytes:
 
 
 def _opened_run(room: Room) -> bytes:
-    """Return the same for a room that begins with a past. `base` is the view before its first event."""
+    """Return the recorded run, as JSON, of a room that already has events when it opens. `view` is the state
+    at the opening, and `base` is the state before the first event."""
     line = room.tree.current.timeline
     view = msgspec.Raw(encode(plain_view(line.sim)))
     line.advance(LONGEST, MOST)

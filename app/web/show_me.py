@@ -25,7 +25,7 @@ from app.web.room_pages import AROUND, lens_files
 router = APIRouter()
 
 RECORDED = "recorded"
-"""The id of a room that is only a recording so far."""
+"""The placeholder id of a claim's room while the page only plays its recording."""
 
 
 class ClaimSummary(Strict):
@@ -72,8 +72,8 @@ def claim_page(request: Request, name: str) -> Response:
 
 @cache
 def recording_of(claim: Claim) -> str:
-    """Return the claim's room and run as JSON that may stand in a script element: a `Begun` of
-    static/js/core/program/begun.js, which opens at the first sentence."""
+    """Return the claim's room and recorded run as JSON that is safe inside a script element. It has the type
+    `Begun` of static/js/core/program/begun.js, and opens at the claim's first sentence."""
     config = claim.scenario.config
     line = Timeline(config)
     line.advance(end_of(config))

@@ -1,5 +1,5 @@
-"""Checks that each sentence's picture draws what the sentence points at. Only `lesson check` does this: a
-lesson that fails it can still be played."""
+"""Checks that everything a lesson's sentence points at is drawn in its picture. Only the command
+`lesson check` runs this check, so a lesson that fails it can still be played."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ QUOTED_CHARS = 40
 
 
 def check_evidence(run: Run) -> Iterator[Refused]:
-    if run.lesson.about.shop is not None:  # which has a picture of its own
+    if run.lesson.about.shop is not None:  # a lesson of *Break it* has its own picture
         return
     file = run.lesson.folder / f"{run.lesson.languages[0]}.toml"
     for step, sentence, names in missing_evidence(json.loads(recording(run)), lesson_as_json(run)["steps"]):

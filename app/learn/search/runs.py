@@ -1,4 +1,4 @@
-"""The documents of runs: the claims of *Show me…*, scenarios, incidents and known bugs."""
+"""Builds the search documents for the claims of *Show me…*, scenarios, incidents and known bugs."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -40,7 +40,8 @@ def _scenario(kind: Kind, scenario: Scenario) -> Document:
 
 
 def _show(claim: Claim) -> Document:
-    """Return a claim of *Show me…*, which always plays from its beginning."""
+    """Return the search document for a claim of *Show me…*. It has no links to single moments, because a
+    claim always plays from its beginning."""
     place = in_both(lambda _: TAB_NAMES[claim.tab])
     document = _scenario("show", claim.scenario)
     return replace(document, href=claim.address, place=place, names=[*claim.names], moments=0, picture=None)

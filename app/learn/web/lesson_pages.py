@@ -163,7 +163,8 @@ def lesson_page(
 
 
 def stages_of(lesson: Lesson) -> list[str]:
-    """Return the module that is likely to draw the first step. The page fetches any other that it needs."""
+    """Return the JavaScript module that will probably draw a lesson's first step, so that the page can load
+    it early. If the guess is wrong, the page fetches the right one itself."""
     first = lesson.about.step[0]
     service = (first.show or lesson.config.services)[0]
     has_shelves = service in WITH_SHELVES and first.panel not in ("znodes", "shell")

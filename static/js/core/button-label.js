@@ -1,4 +1,5 @@
-/** The words of a button whose width is fixed. The styles choose the size of type that fits one line (`.button-label`). */
+/** Sets the label of a button of fixed width. It passes the text's width to the style sheet (`.button-label`), which
+ * chooses a font size at which the text fits on one line. */
 
 import {replace} from './dom.js';
 import {wordsOnLines} from './linebreaks.js';

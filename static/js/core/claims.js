@@ -3,14 +3,15 @@
 /** @param {{room?: import('../types.js').Room}} store */
 export const isClaim = ({room}) => Boolean(room?.config?.interruptible);
 
-/** Whether somebody has acted in a claim's room, so that its sentences may be false.
+/** Whether the room shows a claim and somebody has acted in it, so that the claim's sentences may no longer be true.
  * @param {import('./store.js').Store} store */
 export const isChangedClaim = store => isClaim(store) && (store.wasUsed || store.actions.length > 0);
 
-/** The name of the room's claim, or ''. @param {{room?: import('../types.js').Room}} store */
+/** Returns the name of the claim that the room shows, or '' if it shows none.
+ * @param {{room?: import('../types.js').Room}} store */
 export const claimOnStage = store => (isClaim(store) && store.room?.config.scenario) || '';
 
-/** From the server's root on. @param {string} name */
+/** Returns the path of a claim's page, without the site's prefix. @param {string} name */
 export const claimAddress = name => `/show/${name}`;
 
 /** An entry of `/api/claims`.

@@ -12,7 +12,9 @@ const isOwn = Boolean(PROGRAM || globalThis.document?.body?.matches('[data-progr
 const site = isOwn && !isBench ? await import('./program/static.js') : null;
 const here = bench ?? site;
 
-/** What answers for some rooms in the page itself: core/program/device.js, or a claim's recording. @typedef {{has: (url: string) => boolean, ask: (url: string, init?: RequestInit) => Promise<Response>, connect: (url: string) => any}} Device */
+/** Answers the requests for some rooms within the page, in place of the server. It is either core/program/device.js or a
+ * claim's recording.
+ * @typedef {{has: (url: string) => boolean, ask: (url: string, init?: RequestInit) => Promise<Response>, connect: (url: string) => any}} Device */
 /** @type {Device|null} */ let device = null;
 
 /** From now on that is asked for the rooms that it has. @param {Device} lent */

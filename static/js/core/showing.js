@@ -38,7 +38,7 @@ export class Showing {
     const isTree = /[?&]picture=tree\b/.test(location.search) || EXPLORER_LINK.test(location.href);
     /** `tree`, or '' for the ring. */
     this.picture = isTree || asksForTree(this.names) ? 'tree' : '';
-    /** What *Line up* has chosen, once it has been pressed. */
+    /** Whether the user has switched *Line up* on or off. Undefined until the button is first pressed. */
     /** @type {boolean|undefined} */ this.isLinedUp = undefined;
     this.ofLesson = new URLSearchParams(location.search).has('lesson');
     /** What stays in focus from that lesson. @type {[string, string[]][]} */ this.lessonFocus = [];

@@ -91,7 +91,8 @@ export function nameIn(name, r, type) {
 const PLACES = new Map([...CHARACTERS].map((c, i) => [c, i]));
 const EMOJI_EM = 1.3;
 
-/** In em. What the font lacks counts as a Chinese character, or as an emoji. @param {string} c @param {number} weight */
+/** Returns a character's width in em. A character that the font lacks is given the width of a Chinese character or of an
+ * emoji. @param {string} c @param {number} weight */
 function advanceOf(c, weight) {
   const i = PLACES.get(c);
   if (i === undefined) return c.length > 1 ? EMOJI_EM : 1;

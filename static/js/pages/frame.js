@@ -3,7 +3,8 @@
 import {compactWindow, narrowWindow} from '../core/compact.js';
 
 const ENTRIES = 'summary, a[href], button:enabled, select';
-/** The pace goes through its values, so its list stays open. */
+/** Selects the items that close their menu when clicked. The pace button does not, because each click moves it to its
+ * next value. */
 const CLOSING = 'a, button:not(.pace)';
 const LEAST_TYPE_PX = 12;
 

@@ -10,7 +10,7 @@ import {decodeEvent} from '../reduce.js';
  * has the events before the run.
  * @typedef {{make: any, asked?: string, room?: any, speed?: number, run?: string|Run, wanted?: boolean, news?: number[],
  *   history?: {base: any, events: any[][]}}} Begun */
-/** A run whose `view` is not at its beginning has a `base`, the view before its first event.
+/** A recorded run. If `view` is a state in the middle of the run, `base` is the state before its first event.
  * @typedef {{view: any, base?: any, events: any[][], now: number, silentUntil?: number}} Run */
 /** @typedef {{id: string, token: string}} Made */
 /** What it needs of the page: files, and the program.
@@ -148,7 +148,8 @@ export class BegunLine {
     return this.line ? '' : (this.begun?.room?.id ?? '');
   }
 
-  /** The events so far, as a room's history has them, if they are known. */
+  /** The events played so far, in the format of a room's history, or undefined if the recording does not have the run's
+   * beginning. */
   get history() {
     const {base, events} = this.run ?? {};
     return base ? {base, events: events?.slice(0, this.next)} : this.begun?.history;
