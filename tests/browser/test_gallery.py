@@ -14,7 +14,7 @@ from app.web.compare import WORST
 from protocols.registry import PROTOCOLS
 from tests.browser.conftest import PHONE, OpenPage
 from tests.browser.lasting import kept_open, leads_to
-from tests.browser.pages import Pages, at_rest
+from tests.browser.pages import Pages, at_rest, text_of
 from tests.serving import Served
 
 KEYS = re.compile(r"\b(?:home|pages|compare|museum|mutant|law|protocol)\.[a-z0-9][\w.-]*|\{\w+\}")
@@ -35,7 +35,7 @@ def gallery(protocols: Page) -> Iterator[Page]:
 
 def picture(service: str) -> str:
     """The figures of a living picture, in JavaScript."""
-    return f"""document.querySelector('[data-recording="{service}"] .stage-svg').outerHTML"""
+    return f"""document.querySelector('[data-recording="{service}"] .stage').innerHTML"""
 
 
 def moves(page: Page, service: str) -> None:
@@ -82,9 +82,9 @@ def test_a_button_holds_all_pictures_still(gallery: Page) -> None:
     page = gallery
     first = page.locator("[data-recording]").first.get_attribute("data-recording") or ""
     come_to(page, first)
-    page.get_by_role("button", name="Pause the pictures").click()
+    page.get_by_role("button", name=text_of("home.pictures.pause")).click()
     at_rest(page, picture(first))
-    page.get_by_role("button", name="Play the pictures").click()
+    page.get_by_role("button", name=text_of("home.pictures.play")).click()
     come_to(page, first)  # the button may stand so far away that the picture is not seen
     moves(page, first)
 
@@ -100,18 +100,12 @@ def test_where_motion_is_not_wanted_a_telling_moment_stands(open_page: OpenPage)
 
 SHORT_RUN = """async () => {
     const {Miniature} = await import('/static/js/figure/player/miniature.js');
-    const {Playhead} = await import('/static/js/core/playhead.js');
-    const {Store} = await import('/static/js/core/store.js');
-    const store = new Store({fetchJson: async () => []});
-    const lens = {quorum: () => null, weight: () => 0};
-    const ctx = {store, lens, i18n: {t: k => k, lang: () => 'en'}, selection: {get: () => ({})},
-      lenses: {}, playhead: new Playhead(store, {reduced: () => false})};
-    const network = {cut: [], groups: [], manual: false, rules: []};
-    store.receive({type: 'welcome', room: {id: 'x', services: {}}, you: store.you, people: store.people,
-      transport: {playing: false, speed: 0.02, now: 0}, branches: [{id: 'r'}], branch: 'r', oldest: 1, now: 0,
-      view: {seq: 0, time: 0, nodes: {}, messages: {}, network, laws: {}}});
-    const event = [1, 40000, 'say', '', '', 0, [], [], []];
-    store.receive({type: 'events', branch: 'r', now: 40000, events: [event]});
+    const {playable} = await import('/static/js/figure/recording.js');
+    const {Lenses} = await import('/static/js/figure/lenses.js');
+    const whole = await (await fetch('/api/protocols/2pc/recording')).json();
+    const run = {...whole, now: 40000, events: whole.events.filter(([, time]) => time <= 40000)};
+    const i18n = {t: key => key, lang: () => 'en'};
+    const ctx = playable('', run, new Lenses(), i18n, {reduced: () => false});
     const small = new Miniature(document.createElement('div'), ctx);
     small.move(true);
     const times = [0];

@@ -8,6 +8,7 @@ from playwright.sync_api import expect
 from app.learn.topics.source import summaries, topics
 from app.sim.scenario import shipped_scenario
 from tests.browser.conftest import OpenPage
+from tests.browser.pages import text_of
 
 
 def test_one_press_plays_the_run_without_a_rule(open_page: OpenPage) -> None:
@@ -57,8 +58,8 @@ def test_each_page_prints_on_two_sides_of_a4(open_page: OpenPage, lang: str) -> 
 @pytest.mark.parametrize(
     ("name", "answers", "evidence"),
     [
-        ("cap", ["c1 saved x = 1", "c2 saved x = 2", "c1 read x = 1"], "no majority"),
-        ("paxos", ["c2 told: blue is chosen", "c1 told: red is chosen"], "red is chosen"),
+        ("cap", ["c1 saved x = 1", "c2 saved x = 2", "c1 read x = 1"], "value: x=1"),
+        ("paxos", ["c2 told: blue is chosen", "c1 told: red is chosen"], text_of("board.paxos.chosen.short")),
     ],
 )
 def test_answers_stand_in_the_order_in_which_they_came(open_page, name, answers, evidence):

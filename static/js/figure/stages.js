@@ -11,86 +11,30 @@ import {Asking} from './asking.js';
 import {Caption} from './caption.js';
 import {COMPARISON} from '../core/showing.js';
 import {h, text} from '../core/dom.js';
-import {WITH_ROW} from './lenses.js';
-import {pictureIn} from './choice.js';
+import {ChosenStage} from './chosen-stage.js';
 
 /** @import {Changed, Ctx, Shown} from '../types.js' */
-/** @import {LiveStage} from './stage-types.js' */
-
-/** The stages that a page has. Without `RingStage`, it has only the picture `details`. Without `Stage`, it fetches that when it
- * is wanted. @typedef {{RingStage?: typeof import('./ring/live.js').RingStage, Stage?: typeof import('./stage/stage.js').Stage}} Kinds */
+/** @import {Kinds} from './chosen-stage.js' */
 
 /** The rows of a board, by which a short window's stage grows. A ring is about as high as the fewest. */
 const FEWEST_ROWS = 5,
   MOST_ROWS = 9;
 
-/** @param {Kinds} kinds */
-export async function loadDetails(kinds) {
-  kinds.Stage ??= (await import('./stage/stage.js')).Stage;
-}
-
 /** One service on show. */
-class Part {
+class Part extends ChosenStage {
   /** @param {HTMLElement} root @param {Ctx} ctx @param {string} service @param {Kinds} kinds */
   constructor(root, ctx, service, kinds) {
-    this.kinds = kinds;
-    this.service = service;
-    this.shared = ctx;
-    this.ctx = contextOf(ctx, service);
-    this.name = h('h2', {class: 'stage-name'});
-    this.holder = h('div', {class: 'stage'});
+    const [holder, name] = [h('div', {class: 'stage'}), h('h2', {class: 'stage-name'})];
     const caption = h('div', {class: 'caption'});
-    this.box = h('section', {class: 'stage-box', 'data-service': service}, [this.holder, this.name, caption]);
-    root.append(this.box);
+    const box = root.appendChild(h('section', {class: 'stage-box', 'data-service': service}, [holder, name, caption]));
+    super(holder, contextOf(ctx, service), service, kinds);
+    this.shared = ctx;
+    this.name = name;
+    this.box = box;
     const focus = () => ctx.showing.focus(service);
     this.box.addEventListener('pointerdown', focus, true);
     this.box.addEventListener('focusin', focus);
-    const First = /** @type {NonNullable<Kinds[keyof Kinds]>} */ (this.kindFor(ctx.playhead.shown) ?? kinds.RingStage);
-    /** @type {LiveStage} */ this.stage = new First(this.holder, this.ctx);
-    this.isFetching = false;
     this.caption = ctx.narrator && new Caption(caption, this.ctx, ctx.narrator);
-  }
-
-  /** The class of stage that this moment needs, or undefined while that or the lens is on its way. @param {Shown} shown */
-  kindFor({view}) {
-    const {ctx, kinds, service} = this;
-    if (!kinds.RingStage) return kinds.Stage;
-    const isKnownDetails = service === WITH_ROW || Boolean(ctx.lenses.picture);
-    if (!isKnownDetails && ctx.lenses.isLoading([service])) return undefined;
-    if (!isKnownDetails && pictureIn(ctx, view) !== 'details') return kinds.RingStage;
-    if (!kinds.Stage) this.fetchDetails();
-    return kinds.Stage;
-  }
-
-  /** After a failure, it is tried again at the next change of tab or view. */
-  async fetchDetails() {
-    const {playhead, actions, i18n} = this.ctx;
-    if (this.isFetching) return;
-    this.isFetching = true;
-    await loadDetails(this.kinds).then(
-      () => playhead.changed({all: true, size: true}),
-      () => actions?.notice(i18n.t('stage.connection.failed')),
-    );
-  }
-
-  /** @param {Shown} shown @param {Changed} changed */
-  drawStage(shown, changed) {
-    if (changed.all) this.isFetching = false;
-    const Kind = this.kindFor(shown);
-    if (!Kind && !this.stage.shown) return; // a picture that is there stays until the next has come
-    const isOther = Kind && this.stage.constructor !== Kind;
-    if (isOther) this.replaceStage(Kind);
-    this.stage.draw(shown, isOther ? {...changed, all: true, size: true} : changed);
-  }
-
-  /** A new element drops the old stage's listeners. The keyboard's focus stays on the stage. @param {NonNullable<Kinds[keyof Kinds]>} Kind */
-  replaceStage(Kind) {
-    const [old, holder] = [this.holder, h('div', {class: 'stage'})];
-    if (old.contains(document.activeElement)) this.box.parentElement.focus({preventScroll: true});
-    this.stage.remove();
-    old.replaceWith(holder);
-    this.holder = holder;
-    this.stage = new Kind(holder, this.ctx);
   }
 
   /** @param {Shown} shown @param {Changed} changed */
@@ -98,7 +42,7 @@ class Part {
     text(this.name, serviceName(this.ctx, this.service));
     this.box.classList.toggle('focus', this.shared.lens.service === this.service);
     this.box.classList.toggle('awaits-lens', this.ctx.lenses.coming.includes(this.service));
-    this.drawStage(shown, changed);
+    super.draw(shown, changed);
     if (changed.all || changed.size) this.box.style.setProperty('--rows', `${this.rows}`);
     const compares = this.shared.narrator?.narrationOf(this.service)?.phase === COMPARISON;
     this.box.classList.toggle('compares', compares);
@@ -118,7 +62,7 @@ class Part {
   }
 
   remove() {
-    this.stage.remove();
+    super.remove();
     this.box.remove();
   }
 }

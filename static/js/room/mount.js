@@ -12,9 +12,9 @@ import {Showing} from '../core/showing.js';
 import {findCopy} from './actions/own-copy.js';
 import {shortServiceName, teachWords} from '../core/words.js';
 import {makeContext} from '../figure/recording.js';
-import {pictureIn} from '../figure/choice.js';
+import {loadDetails, loadDetailsFor} from '../figure/chosen-stage.js';
 import {RingStage} from '../figure/ring/live.js';
-import {loadDetails, mountStages} from '../figure/stages.js';
+import {mountStages} from '../figure/stages.js';
 import './actions/common.js'; // several parts that follow the picture need it, and each would bring its own
 
 /** @typedef {import('../types.js').Ctx} Ctx */
@@ -23,7 +23,7 @@ import './actions/common.js'; // several parts that follow the picture need it, 
 const SURROUNDINGS = ['topbar', 'panel', 'transport', 'spacetime'];
 
 /** The stage classes that are loaded. That of *Details* is fetched when a room first needs it.
- * @type {import('../figure/stages.js').Kinds} */
+ * @type {import('../figure/chosen-stage.js').Kinds} */
 const KINDS = {RingStage};
 
 /** @param {Page} page @param {I18n} i18n @param {AbortSignal} signal */
@@ -108,7 +108,7 @@ async function loadPicture(ctx) {
   const {lenses, showing, store} = ctx;
   await lenses.need(showing.names); // the page of a room on this device cannot name them beforehand
   const view = store.viewAt(store.head);
-  if (showing.names.some(name => pictureIn(ctx, view, lenses.of(name)) === 'details')) await loadDetails(KINDS);
+  await loadDetailsFor(KINDS, ctx, showing.names, view);
 }
 
 /** @param {Ctx} ctx */

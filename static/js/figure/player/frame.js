@@ -4,9 +4,6 @@ import {startAnnouncer} from '../../core/announcer.js';
 import {BEAT_KEYS, isShortcut, keyOf} from '../../core/keys.js';
 import {watch} from '../../core/sight.js';
 import {Story} from '../../core/story.js';
-import {plainText} from '../../core/reading.js';
-import {directionOfSentence} from '../pointers.js';
-import {hasShelves} from '../choice.js';
 import {RingStage} from '../ring/live.js';
 import {Stage} from '../stage/stage.js';
 import {mountStages} from '../stages.js';
@@ -17,11 +14,11 @@ import {playable} from '../recording.js';
 import {renderParts} from '../stage/words.js';
 import {Spotlight} from '../authored/spotlight.js';
 import {momentIn} from '../../core/link.js';
-import {holdsAnything} from '../board/held.js';
 import {asTaught} from '../taught.js';
 import {unconcluded} from '../unconcluded.js';
 import {controls} from './controls.js';
 import {Described} from './described.js';
+import {directionIn} from './direction.js';
 import {directedBeats, loadDirector, loadTeller, scriptedBeats, steadyBeats} from './lines.js';
 import {TapePlayer} from './tape-player.js';
 import {Unplayable, endOf, fromStart, isSilent, linesOfRun} from './tape.js';
@@ -127,15 +124,7 @@ export class Frame {
     const isOnStage = show.join() === ctx.showing.names.join() && picture === ctx.lenses.picture;
     if (show.length && !isOnStage) this.put(show, line.picture);
     if (this.silent) return this.showMarks(line.marks);
-    ctx.spotlight.aim(line.direction ?? this.directionWithoutPointers(line));
-  }
-
-  /** @param {import('./tape.js').Line} line of a scenario without pointers @returns {import('../stage/direction.js').Direction} */
-  directionWithoutPointers({words, seq, focus}) {
-    const {ctx, show} = this;
-    if (ctx.showing.names.some(name => hasShelves(ctx.lenses.of(name))))
-      return directionOfSentence([], {en: plainText(words?.en ?? [])}, seq, this.firstView);
-    return {focus, prefersBoard: holdsAnything(ctx, show.beats[show.index + 1]?.seq ?? show.end.seq)};
+    ctx.spotlight.aim(directionIn(this.show, ctx.showing.names, this.firstView));
   }
 
   /** A drawing holds no labels of plans, so marks are drawn as a room draws them at *Go on*.

@@ -5,9 +5,10 @@
  */
 
 import {Lenses} from '../lenses.js';
-import {Stage} from '../stage/stage.js';
 import {fetchJson} from '../../core/api.js';
+import {h} from '../../core/dom.js';
 import {playable} from '../recording.js';
+import {loadStages, stageOf} from './stages.js';
 import {TapePlayer} from './tape-player.js';
 import {silentLine} from './tape.js';
 
@@ -27,7 +28,7 @@ export class Miniature {
     this.show = Object.assign(new TapePlayer(ctx, true, () => {}), {loopPauseMs: REST_MS});
     this.show.open([{...silentLine(start, PACE), start: 0, segments: [[end.time, PACE]]}], end);
     this.show.send({type: 'end'}); // until it is seen, it shows its end
-    playhead.addView(new Stage(root, ctx));
+    playhead.addView(stageOf(root.appendChild(h('span', {class: 'stage'})), ctx, ctx.lens.service));
     root.dataset.ready = '';
   }
 
@@ -59,5 +60,6 @@ export async function loadMiniature(root, service, own, i18n) {
   ]);
   const ctx = playable(service, run, lenses, i18n);
   ctx.lens = lenses.of(service);
+  await loadStages(ctx, [service]);
   return new Miniature(root, ctx);
 }

@@ -7,13 +7,15 @@ import {html, render} from '../../../vendor/lit-html/lit-html.js';
 import {fetchJson} from '../../core/api.js';
 import {plainText} from '../../core/reading.js';
 import {Story} from '../../core/story.js';
+import {Spotlight} from '../authored/spotlight.js';
 import {Lenses} from '../lenses.js';
 import {partsOfNarration} from '../stage/wording.js';
 import {playable} from '../recording.js';
 import {controls} from './controls.js';
 import {Described} from './described.js';
+import {directionIn} from './direction.js';
 import {directedBeats, loadDirector, scriptedBeats} from './lines.js';
-import {PageStages} from './stages.js';
+import {loadStages, PageStages} from './stages.js';
 import {TapePlayer} from './tape-player.js';
 import {isSilent, linesOfRun, silentLine} from './tape.js';
 
@@ -58,6 +60,7 @@ export class Player {
     if (isSilent({run})) this.director ??= await loadDirector(this.i18n);
     const ctx = playable(name, run, lenses, this.i18n);
     await lenses.usePicture(run.picture ?? '', ctx);
+    await loadStages(ctx, lenses.names);
     if (this.chosen === name) this.open(run, ctx);
   }
 
@@ -85,8 +88,14 @@ export class Player {
   open(run, ctx) {
     const {store, playhead} = ctx;
     const end = {seq: store.head, time: store.now};
-    const changed = () => show === this.show && this.changed();
+    const spotlight = new Spotlight(ctx, this.figure);
+    const changed = () => {
+      if (show !== this.show) return;
+      if (show.beat.words) spotlight.aim(directionIn(show, ctx.lenses.names, run.view));
+      this.changed();
+    };
     const show = new TapePlayer(ctx, false, changed, new Story());
+    ctx.narrator = /** @type {Ctx['narrator']} */ ({narrationOf: service => show.narrationOf(service)});
     show.open(this.beatsOf(run, ctx, end), end);
     this.show?.hold();
     this.stage?.remove();

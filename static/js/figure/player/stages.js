@@ -3,44 +3,52 @@
 import {serviceName} from '../../core/words.js';
 import {h, text} from '../../core/dom.js';
 import {Asking} from '../asking.js';
-import {Stage} from '../stage/stage.js';
+import {ChosenStage, loadDetailsFor} from '../chosen-stage.js';
+import {RingStage} from '../ring/live.js';
 
-/** @import {Changed} from '../../types.js' */
+/** @import {Changed, Ctx, Shown} from '../../types.js' */
+
+/** @type {import('../chosen-stage.js').Kinds} */
+const KINDS = {RingStage};
+
+/** Fetches what the stages of a recording need. @param {Ctx} ctx @param {string[]} services */
+export const loadStages = (ctx, services) => loadDetailsFor(KINDS, ctx, services, ctx.store.viewAt(ctx.store.head));
+
+/** @param {HTMLElement} holder @param {Ctx} ctx @param {string} service */
+export const stageOf = (holder, ctx, service) =>
+  new ChosenStage(holder, Object.create(ctx, {lens: {get: () => ctx.lenses.of(service)}}), service, KINDS);
 
 export class PageStages {
-  /** @param {HTMLElement} root @param {import('../../types.js').Ctx} ctx @param {boolean} inert whether it is only looked at */
+  /** @param {HTMLElement} root @param {Ctx} ctx @param {boolean} inert whether it is only looked at */
   constructor(root, ctx, inert) {
+    const {names} = ctx.lenses;
     this.ctx = ctx;
     this.everyFrame = true;
-    this.parts = ctx.lenses.names.map((/** @type {string} */ service) => {
-      const own = Object.create(ctx, {lens: {get: () => ctx.lenses.of(service)}});
-      const stage = h('div', {class: 'f-stage stage', inert});
+    this.boxes = names.map(service => {
+      const holder = h('div', {class: 'f-stage stage', inert});
       const name = h('h3', {class: 'f-name'});
-      const box = h(
-        'section',
-        {class: 'f-box', 'data-service': service},
-        ctx.lenses.names.length > 1 ? [name, stage] : [stage],
-      );
+      const box = h('section', {class: 'f-box', 'data-service': service}, names.length > 1 ? [name, holder] : [holder]);
       root.append(box);
-      return {service, name, box, stage: new Stage(stage, own)};
+      return {name, box, part: stageOf(holder, ctx, service)};
     });
+    this.parts = this.boxes.map(({part}) => part);
     const words = () => root.parentElement?.querySelector('.f-words')?.textContent ?? '';
     new Asking(root, ctx.i18n, () =>
       this.parts.map(({stage}, i) => ({stage, words: i === this.parts.length - 1 ? words() : ''})),
     );
   }
 
-  /** @param {import('../../types.js').Shown} shown @param {Changed} changed */
+  /** @param {Shown} shown @param {Changed} changed */
   draw(shown, changed) {
-    for (const {service, name, stage} of this.parts) {
-      text(name, serviceName(this.ctx, service));
-      stage.draw(shown, changed);
+    for (const {name, part} of this.boxes) {
+      text(name, serviceName(this.ctx, part.service));
+      part.draw(shown, changed);
     }
   }
 
   remove() {
-    for (const {box, stage} of this.parts) {
-      stage.remove();
+    for (const {box, part} of this.boxes) {
+      part.remove();
       box.remove();
     }
   }

@@ -75,6 +75,10 @@ function lineOf(step, beat, words, start, rest) {
 const pointersOf = ({script = [], view}, words, seq) =>
   hasPointers(script) ? {direction: directionOfSentence(script, words, seq, view)} : {};
 
+/** A line without pointers of its own points at what its words name. @param {Line} line @param {Recording['view']} view */
+export const directionOfLine = ({direction, words, seq}, view) =>
+  direction ?? directionOfSentence([], {en: plainText(words?.en ?? [])}, seq, view);
+
 /** The last event up to a time. @param {Pick<Recording, 'events'|'view'>} run @param {number} time */
 const upTo = ({events, view}, time) => ({seq: events.findLast(event => event[1] <= time)?.[0] ?? view.seq, time});
 

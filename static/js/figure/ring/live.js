@@ -2,14 +2,13 @@
  * hands every frame to the flights. Every change to the cluster goes through an action. */
 
 import {h, set, svg} from '../../core/dom.js';
-import {BoardReader} from '../board/reader.js';
 import {drawShapes} from '../board/shapes.js';
 import {Pointing} from '../stage/pointing.js';
-import {readingOf} from '../stage/reading.js';
 import {Flights} from './flights.js';
 import {layOut} from './layout.js';
 import {pictureShapes} from './picture.js';
 import {sceneOf} from './position.js';
+import {readerOf} from './reader.js';
 import {shotAt, shotOf} from './shot.js';
 import {shotInWords} from './shot-words.js';
 import {pointerShapes, surfaceOf} from './surface.js';
@@ -54,12 +53,9 @@ export class RingStage {
       pointer: svg('g', {'aria-hidden': 'true'}, this.svg),
     };
     this.flights = new Flights(this.root, this.svg, ctx);
-    /** @type {Pointing} */ this.pointing = new Pointing(this);
-    this.board = new BoardReader(ctx, {
-      open: id => this.pointing.openMenu({kind: 'node', id}),
-      followed: () => (ctx.beat && ctx.direction) ?? ctx.narrator?.narrationOf(ctx.lens.service) ?? {},
-      readingOf: (_ctx, shown, found, held) => readingOf(ctx, shown, found, held, this.remarks),
-    });
+    /** @type {Pointing} */ this.pointing = this.makePointing();
+    const open = (/** @type {string} */ id) => this.pointing.openMenu({kind: 'node', id});
+    this.board = readerOf(ctx, () => this.remarks, open);
     this.root.append(this.board.holder);
     /** @type {Shown|undefined} */ this.shown = undefined;
     /** @type {Surface|null} */ this.surface = null;
@@ -72,6 +68,11 @@ export class RingStage {
     this.turnedAt = -Infinity;
     this.resized = new ResizeObserver(() => ctx.playhead.changed({size: true}));
     this.resized.observe(this.root);
+  }
+
+  /** @returns {Pointing} */
+  makePointing() {
+    return new Pointing(this);
   }
 
   get isCalm() {

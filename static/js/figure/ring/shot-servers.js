@@ -55,15 +55,16 @@ export function cellInWords({label, text, look, note, verdict, discarded}, {t}) 
 function serverInWords(scene, id, {cells, flag}, conditions) {
   const {lens, i18n, view, names, players} = scene;
   const {status, services} = view.nodes[id];
-  const state = services[lens.service]?.state ?? {};
+  const era = lens.eraText(services[lens.service]?.state ?? {}, i18n);
+  const held = cells.flatMap(cell => cellInWords(cell, i18n));
   return [
     names[id],
     players[id],
     status === 'up' && roleAt(scene, view, id),
     ...conditions.map(({text}) => text),
-    status !== 'crashed' && lens.eraText(state, i18n),
+    status !== 'crashed' && !held.includes(era) && era,
     flag && `${flag.label} ${flag.text}`,
-    ...cells.flatMap(cell => cellInWords(cell, i18n)),
+    ...held,
   ]
     .filter(Boolean)
     .join(', ');

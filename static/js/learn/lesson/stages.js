@@ -1,13 +1,13 @@
 /** A lesson fetches only the stages that its steps use. */
 
 import {hasShelves} from '../../figure/choice.js';
-import {loadDetails} from '../../figure/stages.js';
+import {loadDetails} from '../../figure/chosen-stage.js';
 
 /** @import {Ctx, Step} from '../../types.js' */
 
 /** `stages_of` in app/learn/web/lesson_pages.py lets the browser fetch them early. @param {Ctx} ctx @param {Step[]} steps */
 export async function loadStages({lenses}, steps) {
-  /** @type {import('../../figure/stages.js').Kinds} */ const kinds = {};
+  /** @type {import('../../figure/chosen-stage.js').Kinds} */ const kinds = {};
   const areShelved = steps.flatMap(({show, picture}) =>
     show.map(service => !picture && hasShelves(lenses.of(service))),
   );

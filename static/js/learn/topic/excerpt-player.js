@@ -2,7 +2,6 @@
 
 import {html} from '../../../vendor/lit-html/lit-html.js';
 import {teachWords} from '../../core/words.js';
-import {holdsAnything} from '../../figure/board/held.js';
 import {Player} from '../../figure/player/player.js';
 import {changesOfBalance, latestAnswers} from './answers.js';
 
@@ -24,7 +23,6 @@ export class ExcerptPlayer extends Player {
   /** @param {import('../../core/wire.js').Recording} run @param {import('../../types.js').Ctx} ctx */
   open(run, ctx) {
     teachWords(ctx);
-    this.figure.classList.toggle('on-board', holdsAnything(ctx, ctx.store.head)); // if only one part fits
     super.open(run, ctx);
     this.root.removeAttribute('aria-busy');
   }

@@ -1,0 +1,85 @@
+/** The stage that choice.js asks for. When a moment needs another picture, a stage of the other class takes its place. */
+
+import {pictureIn} from './choice.js';
+import {WITH_ROW} from './lenses.js';
+
+/** @import {Changed, Ctx, Shown, View} from '../types.js' */
+/** @import {LiveStage} from './stage-types.js' */
+
+/** The stages that a page has. Without `RingStage`, it has only the picture `details`. Without `Stage`, it fetches that when it
+ * is wanted. @typedef {{RingStage?: typeof import('./ring/live.js').RingStage, Stage?: typeof import('./stage/stage.js').Stage}} Kinds */
+/** @typedef {NonNullable<Kinds[keyof Kinds]>} Kind */
+
+/** @param {Kinds} kinds */
+export async function loadDetails(kinds) {
+  kinds.Stage ??= (await import('./stage/stage.js')).Stage;
+}
+
+/** Fetches *Details* if one of these services has it, so that the first frame need not wait.
+ * @param {Kinds} kinds @param {Ctx} ctx @param {string[]} services @param {View|null} view */
+export async function loadDetailsFor(kinds, ctx, services, view) {
+  if (services.some(name => pictureIn(ctx, view, ctx.lenses.of(name)) === 'details')) await loadDetails(kinds);
+}
+
+export class ChosenStage {
+  /** @param {HTMLElement} holder empty. Each later stage gets a copy of it @param {Ctx} ctx of one stage
+   * @param {string} service @param {Kinds} kinds */
+  constructor(holder, ctx, service, kinds) {
+    this.ctx = ctx;
+    this.service = service;
+    this.kinds = kinds;
+    this.holder = holder;
+    this.emptyHolder = holder.cloneNode();
+    this.everyFrame = true;
+    this.isFetching = false;
+    const First = /** @type {Kind} */ (this.kindFor(ctx.playhead.shown) ?? kinds.RingStage);
+    /** @type {LiveStage} */ this.stage = new First(holder, ctx);
+  }
+
+  /** The class of stage that this moment needs, or undefined while that or the lens is on its way. @param {Shown} shown */
+  kindFor({view}) {
+    const {ctx, kinds, service} = this;
+    if (!kinds.RingStage) return kinds.Stage;
+    const isKnownDetails = service === WITH_ROW || Boolean(ctx.lenses.picture);
+    if (!isKnownDetails && ctx.lenses.isLoading([service])) return undefined;
+    if (!isKnownDetails && pictureIn(ctx, view) !== 'details') return kinds.RingStage;
+    if (!kinds.Stage) this.fetchDetails();
+    return kinds.Stage;
+  }
+
+  /** After a failure, it is tried again at the next change of tab or view. */
+  async fetchDetails() {
+    const {playhead, actions, i18n} = this.ctx;
+    if (this.isFetching) return;
+    this.isFetching = true;
+    await loadDetails(this.kinds).then(
+      () => playhead.changed({all: true, size: true}),
+      () => actions?.notice(i18n.t('stage.connection.failed')),
+    );
+  }
+
+  /** @param {Shown} shown @param {Changed} changed */
+  draw(shown, changed) {
+    if (changed.all) this.isFetching = false;
+    const Kind = this.kindFor(shown);
+    if (!Kind && !this.stage.shown) return; // a picture that is there stays until the next has come
+    const isOther = Kind && this.stage.constructor !== Kind;
+    if (isOther) this.replaceStage(Kind);
+    this.stage.draw(shown, isOther ? {...changed, all: true, size: true} : changed);
+  }
+
+  /** A new element drops the old stage's listeners. The keyboard's focus stays on the stages. @param {Kind} Kind */
+  replaceStage(Kind) {
+    const [old, holder] = [this.holder, /** @type {HTMLElement} */ (this.emptyHolder.cloneNode())];
+    /** @type {HTMLElement|null} */ const stages = old.closest('.stages');
+    if (old.contains(document.activeElement)) stages?.focus({preventScroll: true});
+    this.stage.remove();
+    old.replaceWith(holder);
+    this.holder = holder;
+    this.stage = new Kind(holder, this.ctx);
+  }
+
+  remove() {
+    this.stage.remove();
+  }
+}

@@ -1,0 +1,12 @@
+/** How the line that is being played directs the stages, in a page and in a frame. */
+
+import {holdsAnything} from '../board/held.js';
+import {hasShelves} from '../choice.js';
+import {directionOfLine} from './tape.js';
+
+/** @param {import('./tape-player.js').TapePlayer} show @param {string[]} services those on stage
+ * @param {import('../../types.js').View} firstView @returns {import('../stage/direction.js').Direction} */
+export function directionIn({ctx, beat, beats, index, end}, services, firstView) {
+  if (beat.direction || services.some(name => hasShelves(ctx.lenses.of(name)))) return directionOfLine(beat, firstView);
+  return {focus: beat.focus, prefersBoard: holdsAnything(ctx, beats[index + 1]?.seq ?? end.seq)};
+}
