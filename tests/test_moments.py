@@ -10,6 +10,8 @@ from app.sim.scenario import catalogue, load_scenario, shipped_scenario
 
 AGAIN = "run .venv/bin/python -m scripts.record_moments"
 CRASHED = "var(--crashed)"
+BADGE_RADIUS = "12"
+"""Of the sign on a server that is crashed or paused."""
 
 
 def fills(still):
@@ -35,8 +37,9 @@ def test_a_still_shows_one_moment_of_the_trace_whatever_the_commands_say():
     steps = {"1s": '"crash n1 before save", "timeout n1 election"', "2s": '"restart n1"', "3s": '"pause n2"'}
     script = "".join(f'[[step]]\nat = "{at}"\ndo = [{do}]\n' for at, do in steps.items())
     text = f'protocol = "raft"\nnodes = 3\nuntil = "4s"\ntitle = {{ en = "A", zh = "甲" }}\n{script}'
-    drawn = fills(whole_run(trace_of(load_scenario(text, "twice")), "raft"))
-    assert drawn.count("var(--node)") == 2
+    still = whole_run(trace_of(load_scenario(text, "twice")), "raft")
+    badges = [shape for shape in still.shapes if json.loads(shape)[1].get("r") == BADGE_RADIUS]
+    assert len(badges) == 1
 
 
 def test_a_step_shows_the_faults_that_last_in_it():

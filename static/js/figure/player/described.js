@@ -2,10 +2,10 @@
 
 import {h, text} from '../../core/dom.js';
 
-/** @param {Element} stages @param {import('../../types.js').Ctx['i18n']} i18n */
-export function figuresInWords(stages, {t}) {
+/** @param {Element} stages @returns {string} what a screen reader is told of each server, client and znode */
+export function figuresIn(stages) {
   const figures = [...stages.querySelectorAll(':is([data-node], [data-path])[aria-label]:not([data-absent="true"])')];
-  return t('stage.picture', {things: figures.map(el => el.getAttribute('aria-label')).join('; ')});
+  return figures.map(el => el.getAttribute('aria-label')).join('; ');
 }
 
 export class Described {
@@ -32,6 +32,6 @@ export class Described {
       this.boards.replaceChildren(...texts);
     if (playing && seq === this.seq) return;
     this.seq = seq;
-    text(this.figures, figuresInWords(this.stages, this.i18n));
+    text(this.figures, this.i18n.t('stage.picture', {things: figuresIn(this.stages)}));
   }
 }

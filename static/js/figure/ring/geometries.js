@@ -110,6 +110,24 @@ export function ringGeometry(width, height) {
   };
 }
 
+/** A circle of discs without shelves, which fills a small room. @param {number} width @param {number} height
+ * @param {number} count of servers @returns {Fitted} */
+export function smallGeometry(width, height, count) {
+  const [, {name, sizes}] = GEOMETRIES;
+  const disc = height / (count > 5 ? 10 : 9);
+  const radius = height / 2 - 1.45 * disc;
+  return {
+    name,
+    scale: 1,
+    sizes: {...scaled(sizes, disc / sizes.disc), shelfWidth: 0},
+    angles: {[count]: Array.from({length: count}, (_, i) => ((i + 1) * 360) / count)},
+    drops: {},
+    frame: {left: 0, top: 0, right: width, bottom: height},
+    hub: {x: width / 2, y: height / 2 + 0.4 * disc},
+    radii: {x: 1.3 * radius, y: radius},
+  };
+}
+
 /** The geometry of the lined-up picture. Its width chooses it, and it shrinks only as far as the rows need to fit the height.
  * @param {number} width @param {number} height @param {number} rows */
 export function rowsGeometry(width, height, rows) {

@@ -17,7 +17,7 @@ const fitsRing = ({servers, shelves}, {name, angles}) =>
   !(name === 'phone' && shelves.hasLabels && servers.length > MOST_LABELLED_ON_PHONE);
 
 /** @param {Shot} shot @param {Fitted} geometry @param {number} width @param {number} height @returns {Layout} */
-function ringLayout(shot, geometry, width, height) {
+export function ringLayout(shot, geometry, width, height) {
   const {name, hub, sizes} = geometry;
   const seats = Object.fromEntries(ringOrder(shot).map((it, place) => [it.id, ringSeat(it, place, shot, geometry)]));
   const [top] = Object.values(seats);

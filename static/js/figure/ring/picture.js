@@ -38,7 +38,7 @@ function glow({majority, servers, clients}, layout) {
 }
 
 /** A cut link is drawn from its sender up to a cross. @param {[string, string]} link @param {Layout} layout @returns {Shape[]} */
-function cutLink([from, to], layout) {
+export function cutLink([from, to], layout) {
   const route = routeOf(layout, from, to);
   if (!route.length) return [];
   const line = stroke(part(route, 0, 0.5), 'bad', 1.8, {'stroke-dasharray': '5 6', opacity: 0.7});
@@ -105,7 +105,7 @@ const fromSketch = ({tag, attributes, children}) => [
 ];
 
 /** @param {Client} client @param {Layout} layout */
-function clientShape(client, {clients}) {
+export function clientShape(client, {clients}) {
   const seat = clients[client.id];
   const face = group({key: client.mood}, [fromSketch(head(client.id, client.mood))]);
   const place = transform(seat, (0.88 * seat.r) / HEAD_RADIUS);

@@ -6,17 +6,16 @@ import {valuesOnly} from '../valuesonly.js';
 import {unconcluded} from '../unconcluded.js';
 import '../board/all-painters.js';
 import {holdsAnything} from '../board/held.js';
-import {plainText} from '../../core/reading.js';
 import {directStage} from '../authored/beat.js';
-import {directionOfSentence} from '../pointers.js';
 import {recordedContext} from './recorded.js';
-import {ringStillOf, stillOf} from './still.js';
+import {Stage, stillOf} from './details.js';
+import {ringStillOf} from './still.js';
 import {playAt} from './reel.js';
-import {linesOfRun} from '../player/tape.js';
+import {directionOfLine, linesOfRun} from '../player/tape.js';
 import {pictureIn} from '../choice.js';
+import {smallShapes} from '../ring/small.js';
 import {Narrator} from '../narrator/narrator.js';
 import {colouredWords} from '../stage/wording.js';
-import {Stage} from '../stage/stage.js';
 
 /** @import {Ctx} from '../../types.js' */
 /** @import {Makers, Recorded} from './recorded.js' */
@@ -57,7 +56,7 @@ function directionOf(ctx, {run, seq, quiet, topics}) {
   if (quiet || topics) return ctx.direction;
   const lines = linesOfRun(run);
   const line = lines.findLast(it => it.seq <= seq) ?? lines[0];
-  return line && (line.direction ?? directionOfSentence([], {en: plainText(line.words?.en ?? [])}, line.seq, run.view));
+  return line && directionOfLine(line, run.view);
 }
 
 /** The ring with shelves or the lined-up picture, unless a page would choose *Details*. @param {Ctx} ctx @param {Asked} asked */
@@ -68,7 +67,8 @@ function ringOf(ctx, asked) {
   directStage(ctx, direction);
   if (film) playAt(ctx, asked, film);
   const [top, bottom] = ['--stage-top', '--stage-bottom'].map(name => Number(sizes[name]));
-  return ringStillOf(ctx, seq, '', {width, height, top, bottom}, time ?? undefined);
+  const shapesOf = Number(sizes['--stage-bare']) ? smallShapes : undefined;
+  return ringStillOf(ctx, seq, '', {width, height, top, bottom}, time ?? undefined, shapesOf);
 }
 
 /** @param {Ctx} ctx @param {Asked} asked */

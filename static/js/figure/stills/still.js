@@ -3,13 +3,12 @@
 import {set, svg} from '../../core/dom.js';
 import {drawShapes} from '../board/shapes.js';
 import {frameShapes} from '../ring/still.js';
-import {drawMessages} from '../stage/still-messages.js';
 
 /** @import {Ctx, Shown} from '../../types.js' */
 
 /** Puts the playhead at an event. @param {Ctx} ctx @param {number} seq
  * @param {number} [at] in virtual µs, where messages have gone on since that event @returns {Shown} */
-function show({store, playhead}, seq, at) {
+export function show({store, playhead}, seq, at) {
   const view = store.viewAt(seq);
   if (!view) throw new Error(`no view at ${seq}`);
   playhead.shown = {
@@ -26,7 +25,7 @@ function show({store, playhead}, seq, at) {
 }
 
 /** @param {Element} still @param {string} label */
-function makeImage(still, label) {
+export function makeImage(still, label) {
   for (const el of still.querySelectorAll('[tabindex]')) {
     for (const name of ['tabindex', 'role', 'aria-label', 'aria-hidden']) el.removeAttribute(name);
   }
@@ -35,28 +34,12 @@ function makeImage(still, label) {
 
 /** The ring with shelves, or the lined-up picture. `top` and `bottom` are left free, in px.
  * @param {Ctx} ctx @param {number} seq @param {string} label
- * @param {{width: number, height: number, top?: number, bottom?: number}} box @param {number} [at] @returns {SVGSVGElement} */
-export function ringStillOf(ctx, seq, label, {width, height, top = 0, bottom = 0}, at) {
+ * @param {{width: number, height: number, top?: number, bottom?: number}} box @param {number} [at]
+ * @param {typeof frameShapes} [shapesOf] @returns {SVGSVGElement} */
+export function ringStillOf(ctx, seq, label, {width, height, top = 0, bottom = 0}, at, shapesOf = frameShapes) {
   const still = svg('svg', {class: 'lt-still ring-picture', viewBox: `0 0 ${width} ${height}`});
-  const shapes = frameShapes(ctx, show(ctx, seq, at), width, height - top - bottom);
+  const shapes = shapesOf(ctx, show(ctx, seq, at), width, height - top - bottom);
   drawShapes(still, [['g', {transform: `translate(0 ${top})`}, ...shapes]], false);
   makeImage(still, label);
-  return still;
-}
-
-/** The picture *Details*. @param {import('../stage/stage.js').Stage} stage @param {Ctx} ctx @param {number} seq
- * @param {string} label @param {number} [at] @returns {SVGSVGElement} */
-export function stillOf(stage, ctx, seq, label, at) {
-  stage.draw(show(ctx, seq, at), {all: true});
-  const still = /** @type {SVGSVGElement} */ (stage.svg.cloneNode(true));
-  makeImage(still, label);
-  still.setAttribute(
-    'viewBox',
-    [...stage.shift.map(px => -px), stage.root.clientWidth, stage.root.clientHeight].join(' '),
-  );
-  still.removeAttribute('width');
-  still.removeAttribute('height');
-  still.setAttribute('class', 'lt-still stage');
-  drawMessages(stage.messages, svg('g', {class: 'still-messages'}, still));
   return still;
 }
