@@ -7,6 +7,6 @@ def press_move(page, move):
     table.locator(".node").first.wait_for()
     button = table.locator(f'[data-move="{move}"]')
     if not button.count():
-        opener = ".lv-more" if " -> " in move else f"[data-node={move.split()[1]}] .name"
-        table.locator(opener).click(force=True)
+        opener = ".lv-more" if " -> " in move else f"[data-node={move.split()[1]}] :is(.body, .focus-ring)"
+        table.locator(opener).first.click(force=True)
     button.click()

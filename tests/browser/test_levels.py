@@ -1,12 +1,11 @@
 """The levels of /practice/rules, played with a finger and with the keyboard."""
 
-import re
-
 import pytest
 from playwright.sync_api import expect
 
 from app.learn.levels.shelf import level_named
 from tests.browser.levels import press_move
+from tests.browser.pages import like, text_of
 from tests.browser.sizes import LAPTOP, PHONE
 
 OTHER_PROTOCOLS = (
@@ -57,6 +56,7 @@ def begin(open_page, name, size=PHONE, **options):
 )
 def test_nothing_moves_under_the_finger(open_page, name, size):
     page = begin(open_page, name, size, motion="no-preference")
+    page.locator(".lv-controls").evaluate("it => it.scrollIntoView()")  # all moves then fit one screen
     seen = [page.evaluate(PLACES)]
     for move in level_named(name).challenge.solution:
         if move == "run":
@@ -70,6 +70,22 @@ def test_nothing_moves_under_the_finger(open_page, name, size):
         seen.append(now)
     page.locator("#undo").click()
     assert page.evaluate(PLACES) == seen[-2]
+
+
+FACTS = {
+    "old-entries": (6, [like("levels.field.votedFor", value="n1"), like("stage.era.term", era=4)]),
+    "presume-commit": (1, [like("levels.unsaved.log")]),
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", FACTS)
+def test_the_shelves_show_what_a_move_depends_on(open_page, name):
+    moves, facts = FACTS[name]
+    page = begin(open_page, name)
+    play(page, level_named(name).challenge.solution[:moves])
+    for fact in facts:
+        expect(page.locator(".ring-picture")).to_contain_text(fact)
 
 
 @pytest.mark.slow
@@ -99,17 +115,14 @@ def test_every_one_of_many_messages_on_a_link_can_be_read_and_pressed_on_a_phone
 
 
 @pytest.mark.slow
-def test_an_open_verdict_hides_the_conclusions_and_is_asked_once(open_page):
+def test_the_verdict_comes_before_the_moves_and_is_asked_once(open_page):
     page = open_page("/practice/rules/three-and-two", ready=False, motion="reduce")
-    expect(page.locator(".board-cell").first).to_be_visible()
+    expect(page.locator(".lv-figure [data-cell=promised]").first).to_be_attached()
     expect(page.locator(".lv-code").first).to_be_hidden()
-    expect(page.locator(".phase")).to_have_count(0)
-    expect(page.locator(".lv-figure")).not_to_contain_text("no value yet")
     page.locator(".lv-deliver").first.click(force=True)
-    expect(page.locator(".lv-said")).to_have_text("Give your verdict first.")
+    expect(page.locator(".lv-said")).to_have_text(text_of("levels.cannot.asked"))
     page.locator("[data-verdict=stalls]").click()
-    expect(page.locator(".phase.present")).to_have_count(1)
-    expect(page.locator(".lv-figure")).to_contain_text("no value yet")
+    expect(page.locator(".lv-deliver").first).to_have_attribute("aria-disabled", "false")
     page.reload()
     expect(page.locator(".lv-judged")).to_have_text("The change is unsafe. Now prove it.")
     expect(page.locator("[data-verdict]")).to_have_count(0)
@@ -123,17 +136,18 @@ def test_a_lost_attempt_and_a_message_that_must_wait_say_why(open_page):
 
     page = begin(open_page, "vote-in-memory")
     play(page, ["deliver RequestVote n1 -> n2"])
-    expect(page.locator(".board-note[data-label-of=n2]")).to_contain_text("vote not on disk")
-    page.locator(".board-head[data-label-of=n3]").click(force=True)
-    page.get_by_role("dialog", name="n3").get_by_role("button", name="Crash").click()
+    expect(page.locator(".ring-picture")).to_contain_text(f"n2: {text_of('levels.unsaved.votedFor')}")
+    page.locator("[data-server=n3] .cell").first.click(force=True)
+    page.get_by_role("dialog", name="n3").get_by_role("button", name=text_of("levels.move.crash")).click()
     expect(page.locator(".lv-count")).to_contain_text("2 of")
     page.locator('[data-move="deliver RequestVote n1 -> n3"]').click(force=True)
-    expect(page.locator(".lv-said")).to_have_text("n3 is down, so it cannot receive messages.")
+    expect(page.locator(".lv-said")).to_have_text(text_of("levels.cannot.down", dst="n3"))
 
 
 def test_a_level_is_judged_solved_compared_and_remembered(open_page):
     page = open_page("/museum", PHONE, ready=False, motion="reduce")
     page.locator("#bug-counts-old-terms").get_by_role("link", name="Break it yourself").click()
+    page.locator(".lv-change summary").click()
     expect(page.locator(".lv-code .added")).to_contain_text("return True")
     page.locator("[data-verdict=harmless]").click()
     expect(page.locator(".lv-judged")).to_have_text("Not “Harmless”. The change is unsafe. Now prove it.")
@@ -157,6 +171,7 @@ def test_a_level_is_judged_solved_compared_and_remembered(open_page):
 @pytest.mark.slow
 def test_a_level_says_at_first_sight_that_its_rule_is_changed(open_page):
     page = open_page("/practice/rules/longer-log", PHONE, ready=False)
+    page.locator(".lv-change summary").click()
     expect(page.locator(".lv-legend")).to_have_text("- Original + Changed")
     expect(page.locator("h1")).to_have_text("Changed rule: The longer log wins")
     expect(page).to_have_title("Changed rule: The longer log wins · Quorumscope")
@@ -193,7 +208,7 @@ def test_a_phone_shows_what_a_proof_depends_on_and_leaves_room_for_a_detour(open
     page.locator("[data-verdict=unsafe]").click()
     expect(page.locator(".lv-instant")).to_be_visible()
     play(page, ["deliver AppendEntries n1 -> n2 (2)", "deliver AppendEntries n1 -> n2"])
-    expect(page.locator("[data-node=n2]")).to_have_attribute("aria-label", re.compile("1 log entry"))
+    expect(page.locator("[data-server=n2] .cell:not([data-look=empty])")).to_have_count(1)
     expect(page.locator(".lv-said")).to_have_text("n2 accepts the entries from n1, 0 of which are new.")
     play(page, ["timeout n3 election", "deliver RequestVote n3 -> n2"])
     play(page, ["timeout n2 election", "deliver RequestVote n2 -> n3"])

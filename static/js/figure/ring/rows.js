@@ -44,9 +44,9 @@ function columnsOf({servers}, width, sizes, isPhone, hasRolesBeside) {
 
 /** The vertical places of the rows: under the columns' titles and a phone's clients, and above the line for the majority.
  * @param {Shot} shot @param {number} height @param {Sizes} sizes @param {boolean} isPhone */
-function heightsOf({servers}, height, sizes, isPhone) {
+function heightsOf({servers, clients}, height, sizes, isPhone) {
   const line = 1.3 * LINE_EM * sizes.labelType;
-  const top = line + (isPhone ? 1.85 * sizes.disc : sizes.gap);
+  const top = line + (isPhone ? (clients.length ? 1.85 : 0.6) * sizes.disc : sizes.gap);
   const pitch = Math.min(2.6 * sizes.cellHeight, (height - top - line) / servers.length);
   const spare = height - top - line - pitch * servers.length;
   return {pitch, first: top + spare / 2 + 0.42 * pitch};

@@ -1,4 +1,4 @@
-/** What a level's board says besides its lens's: the fields that the level shows, and what a crash would lose. */
+/** What a level's picture says besides its lens's: the fields that the level shows, and what a crash would lose. */
 
 import {shortText} from '../../lenses/values.js';
 
@@ -17,7 +17,7 @@ export function withFacts(lens, fields) {
     ...lens,
     board(moment, followed) {
       const whole = board(moment, followed);
-      const facts = whole.rows.map(({id}) => factsOf(moment, id, fields));
+      const facts = whole.rows.map(({id}) => noteOf(moment, id, fields));
       if (!fields.length && (WITH_DISKS.has(whole.kind) || !facts.some(Boolean))) return whole;
       const rows = whole.rows.map((row, i) => {
         const note = facts[i];
@@ -30,7 +30,15 @@ export function withFacts(lens, fields) {
 }
 
 /** @param {Moment} moment @param {string} id @param {string[]} fields @returns {Note|undefined} */
-function factsOf(moment, id, fields) {
+function noteOf(moment, id, fields) {
+  const {lost, held} = factsOf(moment, id, fields);
+  const [text, ...more] = [...lost, ...held];
+  return text ? {text, sub: more.join(' · '), tone: lost.length ? 'bad' : undefined} : undefined;
+}
+
+/** In words: which of the log and these fields are not on disk, and the fields' values.
+ * @param {Moment} moment @param {string} id @param {string[]} fields */
+export function factsOf(moment, id, fields) {
   const {i18n, view} = moment;
   const state = moment.state(id);
   const say = (/** @type {string} */ kind, /** @type {string} */ field) => {
@@ -40,6 +48,5 @@ function factsOf(moment, id, fields) {
   /** @type {string[]} */ const unsaved = /** @type {any} */ (view).unsaved[id] ?? [];
   const lost = ['log', ...fields].filter(field => unsaved.includes(field)).map(field => say('unsaved', field));
   const isSet = (/** @type {string} */ field) => (state[field] ?? null) !== null && state[field].round !== 0; // no ballot yet
-  const [text, ...more] = [...lost, ...fields.filter(isSet).map(field => say('field', field))];
-  return text ? {text, sub: more.join(' · '), tone: lost.length ? 'bad' : undefined} : undefined;
+  return {lost, held: fields.filter(isSet).map(field => say('field', field))};
 }

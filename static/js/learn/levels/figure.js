@@ -37,13 +37,17 @@ export class Figure {
     this.stage = new LevelStage(h('div', {class: 'stage'}), ctx, level, {dialogs, chosen, resized});
     this.waiting = new Waiting(this);
     this.over = h('div');
-    this.root = h('div', {class: 'lv-figure'}, [this.stage.root, this.waiting.root, this.over]);
-    const servers = Object.values(level.start.frames[0].nodes).filter(node => !node.client);
-    this.root.style.setProperty('--rows', String(servers.length));
+    this.root = h('div', {class: 'lv-figure'}, [this.stage.holder, this.waiting.root, this.over]);
+    const nodes = Object.values(level.start.frames[0].nodes);
+    this.root.style.setProperty('--rows', String(nodes.filter(node => !node.client).length));
+    this.root.classList.toggle(
+      'with-clients',
+      nodes.some(node => node.client),
+    );
     this.root.addEventListener('keydown', (/** @type {KeyboardEvent} */ event) => this.key(event));
     this.root.addEventListener('focusout', (/** @type {FocusEvent} */ event) => {
       const next = /** @type {Node|null} */ (event.relatedTarget);
-      if (next && !this.over.contains(next) && !this.stage.root.contains(next)) this.close();
+      if (next && !this.over.contains(next) && !this.stage.holder.contains(next)) this.close();
     });
   }
 
@@ -65,13 +69,14 @@ export class Figure {
     if (!steps.length) return;
     const hadFocus = root.contains(document.activeElement);
     stage.show(steps, this.isAsked, changed);
-    if (!stage.box) return; // not on the page yet
+    const {ground} = stage.picture;
+    if (!ground) return; // not on the page yet
     const isBroken = steps.some(({frame}) => frame.events.some(({kind}) => kind === 'violation'));
     root.classList.toggle('broken', isBroken);
     root.classList.toggle('played', this.offers.length > 0);
-    root.style.fontSize = `${stage.box.type}px`;
-    this.waiting.draw(stage.box, steps, isNext);
-    for (const [id, {root: disc}] of stage.figures) {
+    root.style.fontSize = `${ground.type}px`;
+    if (this.player) this.waiting.draw(ground, steps, isNext);
+    for (const [id, disc] of stage.discs) {
       disc.toggleAttribute('data-acts', this.movesOf(id).length > 0);
       disc.toggleAttribute('data-suggested', ownerOf(this.suggested) === id);
       disc.setAttribute('aria-expanded', String(this.menu?.node === id));
@@ -83,7 +88,7 @@ export class Figure {
 
   /** The moves of a node, or with '', of all clients for whom the ring has no room. @param {string} node */
   movesOf(node) {
-    const owns = (/** @type {string} */ owner) => (node ? owner === node : owner && !this.stage.figures.has(owner));
+    const owns = (/** @type {string} */ owner) => (node ? owner === node : owner && !this.stage.discs.has(owner));
     return this.offers.filter(move => owns(ownerOf(move)));
   }
 
@@ -95,7 +100,7 @@ export class Figure {
   moreView() {
     const {others, places} = this.waiting;
     const count = others.length + this.movesOf('').length;
-    if (!count || !places || places.box.column) return nothing;
+    if (!count || !places?.more) return nothing;
     const {t} = this.ctx.i18n;
     const isSuggested = others.some(({name}) => this.suggested.endsWith(` ${name}`));
     return html`<button type="button" class="lv-more" ?data-suggested=${isSuggested} .style=${styleOf(places.more)} aria-expanded=${this.menu?.node === ''}
@@ -146,7 +151,8 @@ export class Figure {
   openFor(node) {
     const {left = 0, top = 0, bottom = 0} = this.waiting.places?.more ?? {};
     const more = {x: left, y: (top + bottom) / 2, away: (bottom - top) / 2 + MARGIN_PX};
-    this.open({node, ...(node ? {...this.stage.placeOf('node', node), away: this.stage.box.r + 16} : more)});
+    const {x, y, away = 0} = node ? this.stage.picture.placeOf('node', node) : more;
+    this.open({node, x, y, away});
   }
 
   /** @returns {boolean} whether a menu was open */
@@ -159,19 +165,19 @@ export class Figure {
 
   /** @param {string} node */
   focus(node) {
-    focusInView(this.stage.figures.get(node)?.root ?? this.find('.lv-more') ?? this.find('.node'));
+    focusInView(this.stage.discs.get(node) ?? this.find('.lv-more') ?? this.find('.node'));
   }
 
   /** Opens the menu that has the suggested move, unless that is in the ring. */
   revealSuggested() {
     if (!this.suggested || this.suggested === 'run' || this.find('.suggested')) return;
     const owner = ownerOf(this.suggested);
-    this.openFor(this.stage.figures.has(owner) ? owner : '');
+    this.openFor(this.stage.discs.has(owner) ? owner : '');
   }
 
   /** The pressed button is about to go, so the node that the move concerns takes the focus. @param {string} move @param {string} node */
   press(move, node) {
-    if (!this.stage.board.takeFocusBack()) this.focus(node);
+    if (!this.stage.picture.board.takeFocusBack()) this.focus(node);
     this.close();
     this.player?.play(move);
   }
@@ -191,7 +197,7 @@ export class Figure {
   key(event) {
     const {node} = /** @type {HTMLElement} */ (event.target).dataset;
     if (event.key === 'Escape' && this.menu) {
-      if (!this.stage.board.takeFocusBack()) this.focus(this.menu.node);
+      if (!this.stage.picture.board.takeFocusBack()) this.focus(this.menu.node);
       this.close();
     } else if (event.key === ' ' && node) {
       event.preventDefault();

@@ -11,6 +11,7 @@ import {byId, startPage} from '../../pages/page.js';
 import {assigned} from '../progress/assigned.js';
 import {assignmentBar} from '../progress/barplace.js';
 import {Game} from './game.js';
+import {loadStage} from './stage.js';
 import {countText, waitingText} from './telling.js';
 import {pageView} from './view.js';
 
@@ -20,6 +21,15 @@ const level = JSON.parse(root.dataset.level ?? '');
 const lenses = new Lenses().load();
 /** @type {Game} */
 let game;
+/** @type {ReturnType<typeof loadContext>|undefined} */
+let context;
+
+/** @param {import('../../types.js').I18n} i18n */
+async function loadContext(i18n) {
+  const ctx = levelContext(i18n, await lenses, level);
+  await loadStage(ctx, level);
+  return ctx;
+}
 
 /** Draws the page. It scrolls only to what a press has asked for. @param {string} [focus] */
 function draw(focus) {
@@ -53,12 +63,12 @@ function pressKey(event) {
 }
 
 startPage(async ({i18n}) => {
-  const loaded = await lenses;
+  const ctx = await (context ??= loadContext(i18n));
   if (!game) {
-    game = new Game(levelContext(i18n, loaded, level), level, draw);
+    game = new Game(ctx, level, draw);
     document.addEventListener('keydown', pressKey);
     const words = () => [waitingText(game), countText(game)].join(i18n.gap);
-    new Asking(game.figure.root, i18n, () => [{stage: game.figure.stage, words: words()}]);
+    new Asking(game.figure.root, i18n, () => [{stage: game.figure.stage.picture, words: words()}]);
     if (assigned) byId('content').prepend(assignmentBar(i18n, `level:${level.name}`));
     game.attempt.ask('play', []).catch(() => {}); // a static site starts its program while the learner reads
   }

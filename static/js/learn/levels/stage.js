@@ -1,88 +1,84 @@
-/** The stage of a level. It shows a frame instead of a room's moment, and of all gestures it knows only a tap on a node. */
+/** The stage of a level. It shows a frame instead of a room's moment. */
 
-import {Pointing} from '../../figure/stage/pointing.js';
-import {Stage} from '../../figure/stage/stage.js';
-import {unconcluded} from '../../figure/unconcluded.js';
 import {decodeEvent} from '../../core/reduce.js';
+import {pictureIn} from '../../figure/choice.js';
+import {unconcluded} from '../../figure/unconcluded.js';
 import {withoutGuarantees} from '../../lenses/shared/guarantees.js';
+import {LevelBeat} from './beat.js';
 import {withFacts} from './facts.js';
+import {LevelRing} from './ring.js';
 
-/** @import {Ctx, Event as TraceEvent} from '../../types.js' */
-/** @import {Level, Step} from './types.js' */
+/** @import {Changed, Ctx, Event as TraceEvent, Shown, View} from '../../types.js' */
+/** @import {Frame, Level, Step} from './types.js' */
 
-/** Below this width of the ring, more than three nodes have no labels: messages need the room. */
-const LABELS_EM = 32;
+/** A narrower ring has no room for messages. levels.css has the same limit. */
+const LEAST_RING_PX = 816;
 
-export class LevelStage extends Stage {
-  /** @param {HTMLElement} root @param {Ctx} ctx @param {Level} level
+/** A page has one level, and a level has one picture. @type {typeof LevelRing|typeof import('./details.js').LevelDetails} */
+let Kind = LevelRing;
+
+/** Fetches *Details* for a level that has it. @param {Ctx} ctx @param {Level} level */
+export async function loadStage(ctx, {start}) {
+  if (pictureIn(ctx, viewOf(start.frames[0])) === 'details') Kind = (await import('./details.js')).LevelDetails;
+}
+
+/** @param {Frame} frame @returns {View} */
+function viewOf({seq, time, nodes, messages, unsaved}) {
+  const network = {groups: [], cut: [], rules: [], manual: true};
+  const byId = Object.fromEntries(messages.map(m => [m.id, m]));
+  return /** @type {any} */ ({seq, time, nodes, messages: byId, network, laws: {}, unsaved});
+}
+
+export class LevelStage {
+  /** @param {HTMLElement} holder @param {Ctx} ctx @param {Level} level
    * @param {{dialogs: Ctx['dialogs'], chosen: () => string, resized: () => void}} figure */
-  constructor(root, ctx, level, {dialogs, chosen, resized}) {
-    const trace = {events: /** @type {TraceEvent[]} */ ([])};
+  constructor(holder, ctx, level, {dialogs, chosen, resized}) {
+    this.holder = holder;
+    this.level = level;
+    /** @type {TraceEvent[]} */ this.events = [];
+    const first = viewOf(level.start.frames[0]);
     const parts = {
       dialogs,
-      direction: {focus: [], asks: true}, // a move is chosen by what the figure says
+      showing: {},
+      direction: {focus: [], asks: true, pointers: []}, // a move may depend on anything that a server holds
       i18n: withoutGuarantees(ctx.i18n),
       selection: {get: () => ({node: chosen()}), set() {}},
       playhead: {
         services: [],
         wall: () => 0,
         reduced: () => true,
-        changed: (/** @type {{size?: boolean}} */ {size}) => size && resized(),
+        changed: (/** @type {Changed} */ {size}) => size && resized(),
       },
-      // No event is recent: while time stands still, an effect would never fade.
       store: {
         services: level.services,
-        seqAt: () => Infinity,
-        range: (/** @type {number} */ from) => trace.events.filter(e => e.seq >= from),
+        oldest: 0,
+        seqAt: () => Infinity, // no event is recent: while time stands still, an effect would never fade
+        viewAt: () => first,
+        range: (/** @type {number} */ from) => this.events.filter(e => e.seq >= from),
       },
     };
-    super(root, /** @type {Ctx} */ ({...ctx, .../** @type {any} */ (parts)}));
-    this.messages.draw = () => undefined; // waiting.js draws them
-    this.trace = trace;
+    /** @type {Ctx} */ this.ctx = {...ctx, .../** @type {any} */ (parts)};
+    this.picture = new Kind(holder, this.ctx);
     const lens = withFacts(ctx.lens, level.show);
     this.lenses = {whole: lens, unconcluded: unconcluded(lens)};
   }
 
-  /** @param {Step[]} steps up to the one to show @param {boolean} isAsked whether the verdict is open
-   * @param {import('../../types.js').Changed} changed */
+  /** @param {Step[]} steps up to the one to show @param {boolean} isAsked whether the verdict is open @param {Changed} changed */
   show(steps, isAsked, changed) {
-    const {seq, time, nodes, messages, unsaved} = steps[steps.length - 1].frame;
-    const network = {groups: [], cut: [], rules: [], manual: true};
-    const byId = Object.fromEntries(messages.map(m => [m.id, m]));
-    const view = /** @type {any} */ ({seq, time, nodes, messages: byId, network, laws: {}, unsaved});
-    const shown = /** @type {import('../../types.js').Shown} */ ({seq, time, view, playing: false, speed: 0});
-    this.trace.events = steps.flatMap(({frame}) => frame.trace.map(decodeEvent));
-    this.ctx.lens = isAsked ? this.lenses.unconcluded : this.lenses.whole;
-    this.ctx.playhead.shown = shown;
-    this.draw(shown, changed);
+    const {ctx, picture} = this;
+    const view = viewOf(steps[steps.length - 1].frame);
+    const shown = /** @type {Shown} */ ({seq: view.seq, time: view.time, view, playing: false, speed: 0});
+    this.events = steps.flatMap(({frame}) => frame.trace.map(decodeEvent));
+    ctx.lens = isAsked ? this.lenses.unconcluded : this.lenses.whole;
+    if (picture instanceof LevelRing) ctx.beat = new LevelBeat(this.level, isAsked);
+    ctx.playhead.shown = shown;
+    ctx.showing.isLinedUp = this.holder.clientWidth < LEAST_RING_PX || undefined;
+    picture.draw(shown, changed);
   }
 
-  /** @param {Parameters<Stage['layOut']>} room */
-  layOut(...room) {
-    const box = super.layOut(...room);
-    const places = Object.values(box.nodes);
-    if (this.parts.board && places.length > 3 && box.w < LABELS_EM * box.type)
-      for (const place of places) place.label = undefined;
-    return box;
+  /** The discs of servers and clients. @returns {Map<string, SVGElement>} */
+  get discs() {
+    /** @type {NodeListOf<SVGElement>} */ const all = this.picture.svg.querySelectorAll('[data-node]');
+    return new Map([...all].map(el => [el.dataset.node ?? '', el]));
   }
-
-  makePointing() {
-    return new NodePointing(this);
-  }
-}
-
-/** Only nodes can be pointed at, and each click opens a menu. */
-class NodePointing extends Pointing {
-  /** @param {Parameters<Pointing['find']>} point @returns {ReturnType<Pointing['find']>} */
-  find(...point) {
-    const target = super.find(...point);
-    return target.kind === 'node' ? target : {kind: '', id: ''};
-  }
-
-  /** @param {ReturnType<Pointing['find']>} target */
-  double(target) {
-    this.openMenu(target);
-  }
-
-  cut() {}
 }

@@ -4,15 +4,14 @@ import {html, render} from '../../../vendor/lit-html/lit-html.js';
 import {h, set, svg} from '../../core/dom.js';
 import {wantsNoMotion} from '../../core/motion.js';
 import {textWidth} from '../../core/widths.js';
+import {between, distance, pathOf, step} from '../../figure/ring/geometry.js';
 import {lineColour} from '../../figure/stage/glyphs.js';
-import {spot} from '../../figure/stage/layout.js';
 import {centreOf, Places} from './places.js';
 import {messageLines, messageName, ordinalOf} from './words.js';
 
-/** @import {Area} from '../../figure/board/parts.js' */
-/** @import {Layout} from '../../figure/stage/layout.js' */
+/** @import {Box as Area, Point} from '../../figure/ring/types.js' */
 /** @import {Flying, Frame, Step} from './types.js' */
-/** @import {Point} from './places.js' */
+/** @import {Ground} from './places.js' */
 
 const FLIGHT_MS = 320;
 const SIGNS = {drop: '✕', duplicate: '×2'};
@@ -64,40 +63,41 @@ export class Waiting {
     /** Those that have found no place. @type {Flying[]} */ this.others = [];
   }
 
-  /** The places follow from the steps alone, so Undo restores them. @param {Layout} box @param {Step[]} steps */
-  placesAfter(box, steps) {
-    if (this.places?.box !== box) [this.places, this.known] = [new Places(box), new WeakMap()];
+  /** The places follow from the steps alone, so Undo restores them. @param {Ground} ground @param {Step[]} steps */
+  placesAfter(ground, steps) {
+    if (!this.places || JSON.stringify(this.places.ground) !== JSON.stringify(ground))
+      [this.places, this.known] = [new Places(ground), new WeakMap()];
     let places = new Map();
     for (const {frame, offers} of steps) {
-      const wishes = () => frame.messages.map(m => ({...m, width: this.widthOf(m, offers, box)}));
+      const wishes = () => frame.messages.map(m => ({...m, width: this.widthOf(m, offers, ground)}));
       places = this.known.get(frame) ?? this.places.after(places, wishes());
       this.known.set(frame, places);
     }
     return places;
   }
 
-  /** @param {Flying} message @param {string[]} offers @param {Layout} box */
+  /** @param {Flying} message @param {string[]} offers @param {Ground} ground */
   widthOf(message, offers, {type}) {
     const words = Math.max(...messageLines(this.figure, message).map(line => textWidth(line, type)));
     return Math.ceil(words + (0.7 + SIGN_EM * signsOf(message, offers).length) * type);
   }
 
-  /** @param {Layout} box @param {Step[]} steps @param {boolean} isNext whether the last step has just been made */
-  draw(box, steps, isNext) {
+  /** @param {Ground} ground @param {Step[]} steps @param {boolean} isNext whether the last step has just been made */
+  draw(ground, steps, isNext) {
     const {frame} = steps[steps.length - 1];
-    const places = this.placesAfter(box, steps);
+    const places = this.placesAfter(ground, steps);
     const moves = isNext && frame.move !== 'run' && !reducedMotion();
     for (const [id, {el, message, place}] of this.pills) {
       if (places.has(id)) continue;
       this.pills.delete(id);
-      if (moves) leave(el, place, frame.move.startsWith('deliver') ? spot(box, message.dst) : null);
+      if (moves) leave(el, place, frame.move.startsWith('deliver') ? ground.discs[message.dst] : null);
       else el.remove();
     }
     this.arrows.replaceChildren();
     this.others = frame.messages.filter(({id}) => !places.has(id));
     for (const message of frame.messages) {
       const place = places.get(message.id);
-      if (place) this.drawPill(message, place, box, moves);
+      if (place) this.drawPill(message, place, ground, moves);
     }
     set(this.root, {'aria-label': this.figure.ctx.i18n.t('levels.waiting', {count: frame.messages.length})});
   }
@@ -108,9 +108,9 @@ export class Waiting {
     return this.root.insertBefore(h('div', {class: 'lv-place'}), this.pills.get(next)?.el ?? null);
   }
 
-  /** @param {Flying} message @param {Area} place @param {Layout} box @param {boolean} moves */
-  drawPill(message, place, box, moves) {
-    const [from, to] = [spot(box, message.src), spot(box, message.dst)];
+  /** @param {Flying} message @param {Area} place @param {Ground} ground @param {boolean} moves */
+  drawPill(message, place, ground, moves) {
+    const [from, to] = [ground.discs[message.src], ground.discs[message.dst]];
     const known = this.pills.get(message.id);
     const el = known?.el ?? this.addPlace(message.id);
     this.pills.set(message.id, {el, message, place});
@@ -120,7 +120,8 @@ export class Waiting {
     if (!from || !to) return;
     if (moves && !known) el.animate({opacity: [0.1, 1]}, 1.5 * FLIGHT_MS); // it can be pressed at once
     const stroke = lineColour(this.figure.ctx.lens.message(message));
-    svg('path', {d: arrowPath(from, centreOf(place), to, box.type / 2), stroke}, this.arrows);
+    const way = ground.routeOf?.(message.src, message.dst) ?? wayThrough(from, centreOf(place), to);
+    if (way.length) svg('path', {d: arrowPath(way, ground.type / 2), stroke}, this.arrows);
   }
 }
 
@@ -139,17 +140,21 @@ function leave(el, place, receiver) {
   el.animate([{}, end], {duration: FLIGHT_MS, easing: 'ease-in'}).onfinish = () => el.remove();
 }
 
+/** @param {Point} from @param {Point} to */
+const angleOf = (from, to) => Math.atan2(to.y - from.y, to.x - from.x);
+
 /** From rim to rim, by way of the pill unless that stands far off.
- * @param {Point & {r: number}} from @param {Point} place @param {Point & {r: number}} to @param {number} size of the arrowhead, in px */
-function arrowPath(from, place, to, size) {
-  const between = (/** @type {Point} */ a, /** @type {Point} */ b) => Math.hypot(a.x - b.x, a.y - b.y);
-  const isNear = between(from, place) + between(place, to) < MOST_DETOUR * between(from, to);
-  const pill = isNear ? place : {x: (from.x + to.x) / 2, y: (from.y + to.y) / 2};
-  const towardsPill = (/** @type {typeof from} */ {x, y, r}, further = 0, turn = 0) => {
-    const angle = Math.atan2(pill.y - y, pill.x - x);
-    const along = (/** @type {(angle: number) => number} */ fn) => (r + 3) * fn(angle) + further * fn(angle + turn);
-    return `${x + along(Math.cos)} ${y + along(Math.sin)}`;
-  };
-  const head = `M${towardsPill(to, size, 0.5)} L${towardsPill(to)} L${towardsPill(to, size, -0.5)}`;
-  return `M${towardsPill(from)} L${pill.x} ${pill.y} L${towardsPill(to)} ${head}`;
+ * @param {Point & {r: number}} from @param {Point} place @param {Point & {r: number}} to */
+function wayThrough(from, place, to) {
+  const isNear = distance(from, place) + distance(place, to) < MOST_DETOUR * distance(from, to);
+  const pill = isNear ? place : between(from, to, 0.5);
+  const rimOf = (/** @type {typeof from} */ disc) => step(disc, disc.r + 3, angleOf(disc, pill));
+  return [rimOf(from), pill, rimOf(to)];
+}
+
+/** @param {Point[]} way @param {number} size of the arrowhead, in px */
+function arrowPath(way, size) {
+  const [before, tip] = way.slice(-2);
+  const [left, right] = [0.5, -0.5].map(turn => step(tip, size, angleOf(tip, before) + turn));
+  return pathOf(way) + pathOf([left, tip, right]);
 }

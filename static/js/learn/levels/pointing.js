@@ -1,0 +1,18 @@
+/** Of all gestures, a level knows only a tap on a node. It opens that node's menu. */
+
+import {Pointing} from '../../figure/stage/pointing.js';
+
+export class NodePointing extends Pointing {
+  /** @param {Parameters<Pointing['find']>} point @returns {ReturnType<Pointing['find']>} */
+  find(...point) {
+    const target = super.find(...point);
+    return target.kind === 'node' ? target : {kind: '', id: ''};
+  }
+
+  /** @param {ReturnType<Pointing['find']>} target */
+  double(target) {
+    this.openMenu(target);
+  }
+
+  cut() {}
+}
