@@ -27,7 +27,7 @@ class Page {
     ctx.playhead.wantsPace = false;
     ctx.store.fetchJson = url => around.fetch(url);
     Object.assign(this, mountParts(ctx, '', words => this.notices.push(words)));
-    ctx.layers.needWhole = () => {};
+    ctx.layers.needPicture = () => {};
     ctx.connection.subscribe(() => ctx.playhead.changed({transport: true}));
     ctx.store.subscribe(what => what === 'snapshot' && !this.desk && this.openClass(modules));
     openOverSockets(ctx.connection);

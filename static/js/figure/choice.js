@@ -38,7 +38,8 @@ export function choosePicture({hasShelves, hasLogs, servers, pointers, wantsDeta
 /** Returns what the sentences of the page's lesson step or scenario point at, or undefined for a generated story. In a
  * room, a scenario's pointers still count after the user has acted, so the picture does not change. In a class, acting
  * leaves the scenario and starts a story. @param {Ctx} ctx @returns {Occasion['pointers']} */
-function pointersOn({direction, store, narrator, showing}) {
+function pointersOn({direction, store, narrator, showing, layers}) {
+  if (layers?.neededPicture === 'lined') return [];
   if (direction?.pointers) return direction.pointers;
   const {scenario, script} = store.room?.config ?? {};
   const isDetour = direction?.isLecture || showing?.ofLesson || narrator?.script?.isSuspended;

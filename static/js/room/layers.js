@@ -53,8 +53,8 @@ export class Layers {
     /** The switch. */
     this.hasDetails =
       !this.isPlayed && (!this.hasSwitch || Boolean(this.tab || named?.length || inBrowser.read(DETAILS)));
-    /** Whether what a class is doing needs the whole figure, whatever the switch says. */
-    this.needsWhole = false;
+    /** The picture that a class's question needs, or ''. @type {''|'lined'|'details'} */
+    this.neededPicture = '';
     /** Whether the link asks for what stands beside its service. */
     this.wantsCompanion = !this.tab && Boolean(wish?.includes('sheet'));
     /** @type {Set<string>} */
@@ -77,7 +77,7 @@ export class Layers {
 
   /** Whether the figure is quiet. */
   get isQuiet() {
-    return !this.hasDetails && !this.needsWhole;
+    return !this.hasDetails && this.neededPicture !== 'details';
   }
 
   /** Whether what stands around the figure is quiet, too. */
@@ -85,10 +85,10 @@ export class Layers {
     return (this.hasQuiet || this.isTryIt || this.isPlayed) && !this.hasDetails;
   }
 
-  /** @param {boolean} needed */
-  needWhole(needed) {
-    if (needed === this.needsWhole) return;
-    this.needsWhole = needed;
+  /** @param {Layers['neededPicture']} needed */
+  needPicture(needed) {
+    if (needed === this.neededPicture) return;
+    this.neededPicture = needed;
     this.ctx.playhead.changed({all: true, size: true});
   }
 

@@ -53,6 +53,7 @@ function withDeciding(shelves, named) {
 /** Beside an open question, the picture shows what the servers hold, and nothing that follows from it. @param {Shelves} shelves */
 const withoutConclusions = shelves => ({
   ...mapCells(shelves, ({decides, note, verdict, ...cell}) => cell),
+  committed: undefined,
   imbalance: undefined,
   waits: undefined,
 });

@@ -13,6 +13,14 @@ import {ScriptCaption} from './scriptcaption.js';
 
 /** @import {Desk} from './desk.js' */
 
+/** Students choose among all messages by their words, which only *Details* has. A plan's question may be about any entry of
+ * the logs. Every other question keeps the picture at which it was asked.
+ * @param {{kind: string, planned: boolean}|null|undefined} question */
+function pictureFor(question) {
+  if (question?.kind === 'message') return 'details';
+  return question?.planned ? 'lined' : '';
+}
+
 export class ClassStage {
   /** @param {Desk} desk */
   constructor(desk) {
@@ -74,8 +82,7 @@ export class ClassStage {
     this.chooseLens();
     this.script?.follow(everybody);
     this.drawn.prediction = this.predictionPhase;
-    const needsWhole = question?.planned || question?.kind === 'message'; // any other keeps the picture that it was asked at
-    this.ctx.layers.needWhole(Boolean(needsWhole || everybody.plays || this.follower.exploring));
+    this.ctx.layers.needPicture(pictureFor(question));
   }
 
   /** Whether the story of an action is still at its first sentence, so that the class may predict its end. */
