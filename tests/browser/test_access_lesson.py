@@ -7,7 +7,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import PHONE, OpenPage
 from tests.browser.moves import play
-from tests.browser.pages import in_header
+from tests.browser.pages import in_header, text_of
 from tests.browser.sizes import LAPTOP
 from tests.browser.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
 from tests.browser.test_lessons import RAFT, card, lesson, to_the_end
@@ -39,7 +39,7 @@ def test_a_step_is_spoken_once_and_the_focus_is_never_dropped(open_page: OpenPag
     wait_to_hear(page, "You said: ")
     assert len(sentences) > 2
     assert [heard(page).count(it) for it in sentences] == [1] * len(sentences)
-    expect(page.locator(".l-earlier p").last).to_have_text(sentences[-2])
+    expect(page.locator(".l-earlier p").last).to_have_text(sentences[-2], use_inner_text=False)
     page.get_by_role("button", name="Answer again").press("Enter")
     expect(page.locator(".l-choices")).to_be_focused()
 
@@ -160,7 +160,9 @@ def test_an_embedded_run_is_silent_until_it_is_operated(open_page: OpenPage) -> 
     expect(page.locator(".e-words")).to_contain_text("Five servers")
     expect(page.locator(".e-words")).not_to_contain_text("Five servers")
     assert spoken(page) == []
-    expect(page.get_by_role("main")).to_contain_text("The picture shows: n1")
+    expect(page.get_by_role("main")).to_contain_text(
+        text_of("stage.picture", things="n1"), use_inner_text=False
+    )
     expect(page.get_by_role("rowheader", name="n5")).to_be_attached()
     page.get_by_role("slider").press("ArrowRight")
     expect(page.get_by_role("button", name="Play")).to_be_visible()

@@ -7,6 +7,7 @@ from playwright.sync_api import expect
 
 from app.learn.levels.shelf import level_named
 from app.learn.practice.registry import KINDS
+from tests.browser.pages import like, text_of
 from tests.browser.sizes import LAPTOP
 from tests.browser.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
 from tests.browser.test_looks import nothing_serious_in_any_theme
@@ -72,7 +73,8 @@ def test_a_part_that_may_stay_empty_is_named_and_focused_once(open_page):
 
 def test_a_question_is_a_table_and_its_verdict_and_run_are_spoken(open_page, served):
     page = listening(open_page, "/practice/raft-electable?seed=0")
-    expect(page.get_by_role("table").get_by_role("cell").first).to_have_text(re.compile(r"term \d"))
+    cell = page.get_by_role("table").get_by_role("cell").first
+    expect(cell).to_have_text(re.compile(text_of("practice.said.term", text=r"\d")), use_inner_text=False)
     expect(page.get_by_role("button", name=re.compile(r"^n1, index 1: term \d"))).to_be_attached()
     mistake = key_of(page, served)["mistakes"][0]
     answer(page, mistake["response"])
@@ -86,7 +88,8 @@ def test_a_question_is_a_table_and_its_verdict_and_run_are_spoken(open_page, ser
     page.get_by_role("button", name="Previous step").press("Enter")
     page.get_by_role("button", name="Next step").press("Enter")
     wait_to_hear(page, page.locator(".pq-finding").inner_text())
-    expect(page.get_by_role("list", name="The run, step by step")).to_contain_text("“vote for me”")
+    steps = page.get_by_role("list", name=text_of("practice.run.steps"))
+    expect(steps).to_contain_text(text_of("practice.board.sent.RequestVote"), use_inner_text=False)
     page.locator("#next").press("Enter")
     expect(page.locator(".pq-prompt")).to_be_focused()
 
@@ -107,8 +110,9 @@ def test_a_log_on_a_button_is_read_in_words_and_a_selected_row_is_filled(open_pa
 @pytest.mark.slow
 def test_a_history_is_a_list_and_its_run_plays_on_its_bars(open_page, served):
     page = listening(open_page, "/practice/history?seed=1")
-    operations = page.get_by_role("list", name="The operations").get_by_role("listitem")
-    expect(operations.first).to_have_text(re.compile(r"c\d writes x = \d, from time \d+ to \d+\.\s+Overlaps"))
+    operations = page.get_by_role("list", name=text_of("practice.bars")).get_by_role("listitem")
+    for key in ("practice.bar", "practice.history.said.write", "practice.bar.overlaps"):
+        expect(operations.first).to_contain_text(like(key), use_inner_text=False)
     answer(page, key_of(page, served)["mistakes"][0]["response"])
     page.get_by_role("button", name="See this rule fail").first.click()
     page.locator(".pq-run input").press("End")

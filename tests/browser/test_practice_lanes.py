@@ -6,6 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from app.learn.practice.exercises import generate
+from tests.browser.pages import like
 from tests.browser.spoken import MAGNIFIED, scrolls_sideways, wait_to_hear
 from tests.browser.test_access_practice import SITTING, listening
 from tests.browser.test_looks import nothing_serious_in_any_theme
@@ -20,7 +21,8 @@ def test_times_are_typed_and_only_then_events_show_their_past(open_page):
     first, last = exercise.question.fields
     page = listening(open_page, f"/practice/clocks?seed={exercise.seed}&generator=2", PHONE)
     page.get_by_label(first.label.en).fill(exercise.key.response[first.name][0].strip("()").replace(",", " "))
-    expect(page.locator(".pd.down")).to_contain_text("receives m1 from")
+    receipt = like("practice.diagram.receives", message="m1")
+    expect(page.locator(".pd.down")).to_contain_text(receipt, use_inner_text=False)
     expect(page.locator(".pd button")).to_have_count(0)
     page.keyboard.press("Enter")
     expect(page.get_by_label(last.label.en)).to_be_focused()
