@@ -19,6 +19,8 @@ WATCH = """() => {
     outcomes.push(document.querySelector('#build').dataset.state);
   return outcomes.filter(it => it !== 'telling');
 }"""
+SHOW_NEW_SPRITES = "document.getAnimations().forEach(it => it.playState === 'paused' && it.finish())"
+"""A sprite enters with an animation, which `FEW_FRAMES` holds at its invisible beginning."""
 
 
 def begin(page: Page) -> None:
@@ -64,6 +66,7 @@ def test_paxos_is_invented_stalled_changed_and_passed_on(open_page: OpenPage, se
     expect(page.locator('[data-state="telling"] .primary[data-do="go"]')).to_be_visible()  # it waits
     expect(page.locator(".bi-picture")).not_to_contain_text(TEXTS["build.picture.proposer"])
     assert page.evaluate(WATCH) == ["held", "won", "won"]
+    page.evaluate(SHOW_NEW_SPRITES)
     for role in ("proposer", "acceptors"):
         expect(page.locator(".bi-picture")).to_contain_text(TEXTS[f"build.picture.{role}"])
     expect(page.locator("#sentence")).to_have_text(TEXTS["build.won"])

@@ -6,12 +6,12 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Locator, Page, expect
 
 from app.learn.lessons.lesson import HOME
 from tests.browser.conftest import PHONE, PROJECTOR, WIDE, OpenPage
 from tests.browser.moves import play, to_screen, to_whole_room
-from tests.browser.pages import Pages, at_rest, barriers, drawn, dress, in_header, room_of
+from tests.browser.pages import Pages, at_rest, barriers, drawn, dress, in_header, room_of, text_of
 from tests.browser.test_looks import nothing_serious_in_any_theme
 from tests.serving import Served, serving
 
@@ -32,6 +32,14 @@ def having_read(*names: str, far: int = 99) -> str:
     )
 
 
+def unfolded(page: Page, selector: str) -> Locator:
+    """On the list of lessons: open the topic that has this card, and return the card."""
+    topic = page.locator(".le-fold", has=page.locator(selector))
+    if topic.get_attribute("open") is None:
+        topic.locator("> summary").click()
+    return page.locator(selector)
+
+
 def card(page: Page) -> str:
     return page.locator("#card").get_attribute("data-phase") or ""
 
@@ -39,6 +47,11 @@ def card(page: Page) -> str:
 def shows(page: Page, name: str, role: str) -> None:
     """On stage, `name` is drawn in this role, or soon will be."""
     expect(page.locator(f'[data-node="{name}"]')).to_have_attribute("aria-label", re.compile(role))
+
+
+def expect_step(page: Page, number: int) -> None:
+    """The count shows only under the pointer, so this reads the dots."""
+    expect(page.locator(".l-dot").nth(number - 1)).to_have_attribute("aria-current", re.compile("."))
 
 
 def to_the_end(page: Page) -> None:
@@ -71,7 +84,7 @@ def test_a_lesson_by_keyboard_alone(open_page: OpenPage) -> None:
     page.keyboard.press("Enter")
     expect(page.locator(".l-challenge")).to_contain_text("no server can be elected")
     page.keyboard.press("Home")
-    expect(page.locator(".l-count")).to_have_text("1 / 9")
+    expect_step(page, 1)
 
 
 TRANSLATE = """count => {
@@ -90,6 +103,7 @@ TRANSLATE = """count => {
 def test_there_and_back_and_in_the_middle_also_where_a_browser_translates(open_page: OpenPage) -> None:
     page = lesson(open_page, f"{RAFT}#heartbeats")
     shows(page, "n3", "leader")
+    page.locator(".l-dots").hover()
     expect(page.locator(".l-count")).to_have_text("4 / 9")
     page.locator(".l-count").evaluate(TRANSLATE)
     page.keyboard.press("ArrowLeft")
@@ -169,26 +183,21 @@ def test_a_question_is_answered_on_the_stage_and_remembered(open_page: OpenPage)
     page.locator(".l-dot[aria-current]").click()
     assert card(page) == "ready", "it has been answered already"
     page.goto(page.url.split("/lessons")[0] + "/lessons")
-    one = page.locator('[data-lesson="raft-election"]')
-    expect(one).to_contain_text("Continue: step 5 of 9")
+    one = unfolded(page, '[data-lesson="raft-election"]')
+    expect(one).to_contain_text(text_of("lessons.state.begun", at=5, of=9))
     expect(one.locator("h3 a")).to_have_attribute("href", f"{RAFT}#crash")
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(("step", "member", "spare"), [("crash", "n1", "n2"), ("price", "n3", "n4")])
-def test_spare_servers_are_only_outlined(open_page: OpenPage, step: str, member: str, spare: str) -> None:
-    page = lesson(open_page, f"/lessons/one-or-many#{step}")
-    expect(page.locator(f'.node[data-node="{spare}"] .body')).to_have_css("stroke-dasharray", "6px, 5px")
-    expect(page.locator(f'.node[data-node="{member}"] .body')).to_have_css("stroke-dasharray", "none")
-
-
-@pytest.mark.slow
-def test_the_first_lesson_shows_values_only(open_page: OpenPage) -> None:
-    page = lesson(open_page, "/lessons/one-or-many#second")
+def test_the_first_lesson_shows_values_only_and_outlines_spare_servers(open_page: OpenPage) -> None:
+    page = lesson(open_page, "/lessons/one-or-many#crash")
+    expect(page.locator("#stage .node")).to_have_count(1)
+    page.evaluate("location.hash = 'second'")
+    page.wait_for_selector('[data-node="n2"]')
     to_the_end(page)
-    expect(page.locator('[data-label-of="n2"] .state')).to_have_text("x=6")
-    for unexplained in (".board-cell", ".timer"):
-        expect(page.locator(f"{unexplained}:not(.none)")).to_have_count(0)
+    expect(page.locator("#stage .cell")).to_have_text(["x=6", "x=6"])
+    expect(page.locator("#stage [data-timer] *")).to_have_count(0)
+    expect(page.locator('.node[data-node="n2"] .body')).to_have_css("stroke-dasharray", "none")
+    expect(page.locator('.node[data-node="n3"] .body')).to_have_css("stroke-dasharray", re.compile("px"))
 
 
 @pytest.mark.slow
@@ -258,8 +267,8 @@ def test_a_challenge_with_moves_has_no_menus_and_leads_on_along_the_path(open_pa
     page = lesson(open_page, "/lessons/one-or-many?path=short&challenge=grow#grow")
     page.locator(".l-challenge .l-button").click()
     play(page)
-    expect(page.locator(".node.outside")).to_have_count(2)
-    page.locator('[data-node="bob"]').click()
+    expect(page.locator(".node .spare")).to_have_count(2)
+    page.locator('[data-node="anna"]').click()
     expect(page.locator(".notice.shown")).to_contain_text("You can click")
     page.get_by_role("button", name="A hint").click()
     page.get_by_role("button", name="Another hint").click()
@@ -428,24 +437,25 @@ def test_progress_is_taken_along(open_page: OpenPage, tmp_path: Path) -> None:
     page = lesson(open_page, f"{RAFT}#votes")
     page.keyboard.press("b")
     page.goto(page.url.split("/lessons")[0] + "/lessons")
+    one, begun = unfolded(page, '[data-lesson="raft-election"]'), text_of("lessons.state.begun", at=3, of=9)
     with page.expect_download() as download:
         page.locator("#export").click()
     file = tmp_path / "progress.json"
     download.value.save_as(file)
     page.locator("#forget").click()
-    expect(page.locator('[data-lesson="raft-election"]')).to_contain_text("Begin")
+    expect(one).to_contain_text(text_of("lessons.state.new"))
     page.get_by_role("button", name="Undo").click()
-    expect(page.locator('[data-lesson="raft-election"]')).to_contain_text("step 3 of 9")
+    expect(one).to_contain_text(begun)
     expect(page.locator("#loss")).to_contain_text("may delete your progress")
     page.locator("#forget").click()
     expect(page.locator("#loss")).to_be_hidden()
     page.locator("#import").set_input_files(file)
     expect(page.locator("#said")).to_have_text("Loaded: 1 lesson.")
-    expect(page.locator('[data-lesson="raft-election"]')).to_contain_text("step 3 of 9")
+    expect(one).to_contain_text(begun)
     (tmp_path / "other.json").write_text("[1, 2]")
     page.locator("#import").set_input_files(tmp_path / "other.json")
     expect(page.locator("#said")).to_contain_text("does not contain progress")
-    expect(page.locator('[data-lesson="raft-election"]')).to_contain_text("step 3 of 9")
+    expect(one).to_contain_text(begun)
     assert barriers(page) == []
 
 
@@ -560,7 +570,7 @@ def test_a_saved_lesson_is_shown_at_once(pages: Pages, author: tuple[Served, Pat
     page.wait_for_selector("body.ready .l-caption")
     change("even when there's nothing new", "also when all is said")
     expect(page.locator(".l-caption")).to_contain_text("also when all is said")
-    expect(page.locator(".l-count")).to_have_text("4 / 9")
+    expect_step(page, 4)
     change("title =", "titel =")
     expect(page.locator(".l-problem")).to_contain_text("mine/en.toml, titel")
     change("titel =", "title =")

@@ -200,6 +200,6 @@ def test_a_delivered_message_is_no_longer_called_held(open_page: OpenPage, serve
 
 
 @pytest.mark.slow
-def test_a_challenge_without_a_board_shows_the_values(open_page: OpenPage, served: Served) -> None:
+def test_a_challenge_of_the_first_lesson_shows_values_only(open_page: OpenPage, served: Served) -> None:
     page = open_page(address_of(served, "one-or-many/grow"), motion="reduce")
-    expect(page.locator('[data-label-of="n2"] .state')).to_have_text("x=8")
+    expect(page.locator("[data-server=n2] .cell")).to_have_text("x=8")

@@ -1,13 +1,16 @@
 """What each release has stored in a browser is still shown (tests/released/browser: its `localStorage`)."""
 
 import json
+import re
 from pathlib import Path
 
 import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import OpenPage
+from tests.browser.pages import like, text_of
 from tests.browser.shop import rest
+from tests.browser.test_lessons import unfolded
 from tests.browser.test_review import A_DAY_LATER
 from tests.serving import Served
 from tests.sweeping import sampled
@@ -33,8 +36,11 @@ def opened(open_page: OpenPage, stored: dict[str, str], path: str) -> Page:
 def test_progress_and_belongings_are_shown(open_page: OpenPage, served: Served, release: str) -> None:
     """One lesson has gained a challenge since, and another has renamed its choices."""
     page = opened(open_page, sample(release), "/lessons")
-    expect(page.locator("[data-lesson=zk-lock] .le-word")).to_contain_text("Done · Challenge")
-    expect(page.locator("[data-lesson=silence] .le-word")).to_contain_text("Continue")
+    state = unfolded(page, "[data-lesson=zk-lock]").locator(".le-word")
+    expect(state).to_contain_text(text_of("lessons.state.done"))
+    solved = text_of("lessons.state.solved"), text_of("lessons.state.solved-some", solved=1, of=2)
+    expect(state).to_contain_text(re.compile("|".join(map(re.escape, solved))))
+    expect(unfolded(page, "[data-lesson=silence]")).to_contain_text(like("lessons.state.begun"))
     page.goto(f"{served.address}/lessons/silence#cut")
     page.wait_for_selector("body.ready .l-caption")
     while not page.locator(".l-said").count():
@@ -45,7 +51,9 @@ def test_progress_and_belongings_are_shown(open_page: OpenPage, served: Served, 
     if release == "4a3d509":  # it had none of the following
         return
     page.goto(f"{served.address}/lessons")
-    expect(page.locator("[data-lab=acceptor]")).to_contain_text("1 of 2 steps solved")
+    expect(unfolded(page, "[data-lab=acceptor]")).to_contain_text(
+        text_of("lessons.labs.solved", done=1, of=2)
+    )
     expect(page.locator(".le-own")).to_contain_text("My lesson")
     draft = "async () => (await import('/static/js/learn/workbench/drafts.js')).latestDraft().source"
     assert page.evaluate(draft) == "# my ring"
@@ -115,7 +123,7 @@ def test_build_it_goes_on_where_it_was_left(open_page):
 def test_a_guess_of_1_3_0_keeps_its_verdict(open_page, served, step, verdict):
     stored = json.loads((SAMPLES.parent / "wrong-guesses-1.3.0.json").read_text(encoding="utf-8"))
     page = opened(open_page, stored, "/lessons")
-    expect(page.locator("[data-lesson=raft-election] .le-word")).to_contain_text("Continue")
+    expect(unfolded(page, "[data-lesson=raft-election]")).to_contain_text(like("lessons.state.begun"))
     page.goto(f"{served.address}/lessons/{step}")
     page.wait_for_selector("body.ready .l-caption")
     while not page.locator(".l-verdict").count():

@@ -9,6 +9,7 @@ from app.learn.glossary.entries import sources
 from tests.browser.conftest import PHONE
 from tests.browser.moves import to_screen
 from tests.browser.pages import barriers
+from tests.browser.test_lessons import expect_step
 
 RESULTS = "[data-state=ready] .se-result"
 LOADED = "performance.getEntriesByType('resource').map(it => it.name).join()"
@@ -65,7 +66,7 @@ def test_a_term_in_a_lesson_opens_its_definition_and_the_lesson_stays(open_page)
     page.keyboard.press("ArrowRight")
     page.keyboard.press("Escape")
     expect(term).to_be_focused()
-    expect(page.locator(".l-count")).to_contain_text("1 /")
+    expect_step(page, 1)
 
 
 @pytest.mark.slow
