@@ -4,8 +4,10 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.held import CONTEXT, crash, on_lesson, skip_prediction
+from tests.browser.pages import text_of
 from tests.browser.test_predictions import expect_quiet, quieten
 
+COMING, PREDICT = text_of("class.story.coming"), text_of("class.predict.ask")
 DELAY_COMMANDS = f"""() => {{
   const {{connection}} = {CONTEXT};
   const send = connection.command.bind(connection);
@@ -38,7 +40,7 @@ def test_no_screen_gives_anything_away_before_a_prediction(open_page, served):
     crash(lead, "n3")
     expect(wall.locator(".caption-words:visible")).to_contain_text("n3 is down")
     for page in (lead, wall, phone):
-        expect(page.locator(".laws")).to_contain_text("laws hold")
+        expect(page.locator("body.untold .laws")).to_be_attached()
         expect(page.locator(".trail-marks")).to_be_hidden()
         expect(page.locator(".laws")).to_be_hidden()
     skip_prediction(lead)
@@ -50,12 +52,12 @@ def test_a_press_right_after_a_click_keeps_the_crash(open_page, served):
     held, lead, _ = at_first_sentence(open_page, served)
     lead.evaluate(DELAY_COMMANDS)
     lead.locator('[data-node="n3"]').click()
-    expect(lead.locator(".k-next .primary")).to_have_text("One moment…")
+    expect(lead.locator(".k-next .primary")).to_have_text(COMING)
     lead.evaluate(RECORD, ".k-next .primary")
     lead.keyboard.press("PageDown")
     lead.evaluate("release()")
-    expect(lead.locator(".k-next .primary")).to_have_text("Let the class predict")
-    assert set(lead.evaluate("seen")) <= {"One moment…", "Let the class predict"}
+    expect(lead.locator(".k-next .primary")).to_have_text(PREDICT)
+    assert set(lead.evaluate("seen")) <= {COMING, PREDICT}
     assert held.session.state.detour
 
 
@@ -64,19 +66,19 @@ def test_the_lesson_goes_on_with_the_sentence_that_was_left(open_page, served):
     held = on_lesson(open_page, served, "raft-election", "votes")
     lead, wall = held.lead, held.projector_beside_lead()
     lead.keyboard.press("PageDown")
-    lead.get_by_role("button", name="Reveal and play the run").click()
     quieten(lead)
+    lead.get_by_role("button", name=text_of("class.step.votes")).click()
     expect(wall.locator(".k-caption")).to_contain_text("asks the others")
     lead.keyboard.press("PageDown")
     expect(wall.locator(".k-caption")).to_contain_text("None of them has voted")
     held.together(lead, wall)
-    expect(lead.locator(".k-next .primary")).to_have_text("Next sentence")
+    expect(lead.locator(".k-next .primary")).to_have_text(text_of("story.go"))
     left = wall.locator(".k-caption").text_content()
     crash(lead, "n3")
     expect(wall.locator(".caption-words:visible")).to_contain_text("n3 is down")
     for page in (lead, wall):
         page.evaluate(RECORD, ".k-caption")
-    lead.get_by_role("button", name="Back to the lesson").click()
+    lead.get_by_role("button", name=text_of("class.detour.lesson")).click()
     for page in (lead, wall):
         expect(page.locator(".k-caption")).to_have_text(left)
         assert page.evaluate("seen") == [left]
@@ -87,8 +89,8 @@ def test_the_lesson_goes_on_with_the_sentence_that_was_left(open_page, served):
 @pytest.mark.slow
 def test_the_quiet_desk_ends_the_class(open_page, served):
     _, lead, wall = at_first_sentence(open_page, served)
-    expect(lead.get_by_role("button", name="End the class")).to_be_in_viewport(ratio=1)
+    expect(lead.get_by_role("button", name=text_of("class.end"))).to_be_in_viewport(ratio=1)
     expect_quiet(lead)
-    for name in ("End the class", "Yes"):
-        lead.get_by_role("button", name=name, exact=True).click()
+    for key in ("class.end", "class.yes"):
+        lead.get_by_role("button", name=text_of(key), exact=True).click()
     expect(wall.locator(".k-over")).to_be_visible()

@@ -13,7 +13,8 @@ from playwright.sync_api import Browser, Page, expect
 
 import quorumscope
 from tests.browser.conftest import OpenPage, complains
-from tests.browser.pages import at_rest, drawn, from_menu
+from tests.browser.hands import GO_ON
+from tests.browser.pages import at_rest, drawn, from_menu, text_of
 from tests.browser.sizes import LAPTOP
 from tests.serving import Served, hosting, serving
 
@@ -241,12 +242,12 @@ def test_who_takes_over_is_at_the_moment_that_was_watched(open_page: OpenPage, w
     crashed = frame.locator(".node.crashed")
     expect(crashed).to_have_count(1)
     with frame.expect_popup() as opened:
-        frame.get_by_role("link", name="Try it yourself").click()
+        frame.get_by_role("link", name=text_of("embed.act")).click()
     room = opened.value
     expect(room.locator(".ready .node.crashed")).to_have_attribute(
         "data-node", crashed.get_attribute("data-node") or ""
     )
-    expect(room.get_by_role("button", name="Play", exact=True)).to_be_visible()
+    expect(room.locator(GO_ON)).to_be_visible()  # the room waits
 
 
 @pytest.mark.slow

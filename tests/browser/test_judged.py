@@ -9,6 +9,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import OpenPage, Room
+from tests.browser.held import TIME
 from tests.browser.pages import show
 from tests.browser.test_panels_room import branch_of
 from tests.serving import Served
@@ -66,7 +67,7 @@ def test_a_stale_read_is_red_and_explained(served: Served, make_room: MakeRoom, 
     expect(page.locator(".p-refusal")).to_contain_text("It could have returned 2.")
     expect(page.locator(".p-refusal li")).to_have_count(2)
     page.locator(".p-refusal .p-link").last.click()
-    expect(page.locator(".clock")).to_contain_text("4.142 s")
+    page.wait_for_function(f"() => {TIME} === '4.142 s'")
     expect(page.locator(".p-history .p-lead.bad")).to_be_visible()
     page.keyboard.press("ArrowLeft")
     expect(page.locator(".p-history .p-lead.good")).to_be_visible()

@@ -36,11 +36,13 @@ from app.site.turns import write_turns
 from protocols.registry import PROTOCOLS
 from tests.browser.conftest import PATIENCE_MS, WIDE, complains
 from tests.browser.deploying import CHANGED, NEW_VERSION, deploy_changed_word
-from tests.browser.hands import GO_ON
+from tests.browser.hands import GO_ON, STEP_PACE, Hands
+from tests.browser.held import CONTEXT, TIME
 from tests.browser.levels import press_move
 from tests.browser.moves import play
-from tests.browser.pages import from_menu, in_header, skip_to_result
+from tests.browser.pages import in_header, share, skip_to_result
 from tests.browser.shop import make, rest
+from tests.browser.test_released_experiments import go_on_from_the_marks
 from tests.released.stored import HERE
 from tests.serving import PlainServer
 from tests.visitors.claims import sentences_of
@@ -219,7 +221,7 @@ def archives_after_snapshot(host: Host) -> list[str]:
 
 def store_for_offline(page: Page) -> None:
     page.locator("#keep-offline").click()
-    page.locator(".site-said[data-key=stored]").wait_for()
+    page.locator(".site-said[data-key=stored]").wait_for(timeout=START_MS)
 
 
 def crash(page: Page, node: str) -> None:
@@ -285,7 +287,7 @@ def test_scripts_are_joined_and_parts_come_when_they_are_used(visit: Open) -> No
     page = visit("/live", SAVES_DATA)
     node = page.locator('.ready .node[data-node="n2"]')
     node.wait_for()
-    page.locator("[data-action='time.toggle']").wait_for()
+    page.locator(".hands .pause").wait_for()
     menu = "bundles/parts/js/room/views/menu-dialogs.js"
     scripts = """() => performance.getEntriesByType('resource')
       .map(it => it.name.split(/static\\/\\w+\\//)[1])
@@ -320,10 +322,10 @@ def test_the_program_takes_over_runs_as_on_a_server_and_comes_back_without_a_net
     crash(page, "n2")
     crashed = page.locator(".node.crashed")
     expect(crashed).to_have_count(1, timeout=START_MS)
-    assert not archives_after_snapshot(host)
 
     journals = json.loads(json.dumps({service: journal(service) for service in PROTOCOLS}))
     assert page.evaluate(TRACES, journals) == {name: trace(told) for name, told in journals.items()}
+    assert not archives_after_snapshot(host)
 
     until(page, KEPT)
     host.go()
@@ -355,6 +357,11 @@ const released = new Promise(resolve => (globalThis.releaseProgram = resolve));
 globalThis.Worker = class extends Worker {
   postMessage(said) { released.then(() => super.postMessage(said)); }
 };"""
+HAS_STATUSES = f"""wanted => {{
+  const {{store}} = {CONTEXT}, {{nodes}} = store.viewAt(store.head);
+  return Object.entries(wanted).every(([id, status]) => nodes[id].status === status);
+}}"""
+"""Reads the trace, because the picture shows a command before the program has taken it."""
 
 
 @pytest.mark.slow
@@ -367,12 +374,11 @@ def test_try_it_shows_the_lesson_and_takes_commands_while_the_program_starts(vis
     names = page.locator(".node.up").evaluate_all("all => all.map(it => it.dataset.node)")[:2]
     for name in names:
         crash(page, name)
-    expect(page.locator(".node.told-crash")).to_have_count(2)
-    crash(page, restarted := names.pop(0))
-    page.locator(f'.node.told-restart[data-node="{restarted}"]').wait_for()
+        page.locator(f'.node.crashed[data-node="{name}"]').wait_for()
+    crash(page, names[0])
+    page.locator(f'.node.up[data-node="{names[0]}"]').wait_for()
     page.evaluate("releaseProgram()")
-    for name in names:
-        page.locator(f'.node.crashed[data-node="{name}"]').wait_for(timeout=START_MS)
+    page.wait_for_function(HAS_STATUSES, arg={names[0]: "up", names[1]: "crashed"}, timeout=START_MS)
     assert not archives_after_snapshot(host)
 
 
@@ -381,7 +387,7 @@ def test_another_size_is_shown_without_the_program_and_five_leads_back(visit: Op
     page = visit("/live/?show=raft", SAVES_DATA)
     page.locator('.size[data-servers="3"]').click()
     expect(page.locator('.ready .node[data-node^="n"]')).to_have_count(3)
-    expect(page.locator(".caption-words")).to_contain_text("leads")
+    expect(page.locator(".node.leads")).to_be_visible()
     assert not large_files(host)
     crash(page, "n2")
     page.locator(".trail-marks .told").first.wait_for(timeout=START_MS)  # the program has taken the command
@@ -515,9 +521,8 @@ def test_where_no_program_can_run_the_recording_goes_on(visit: Open) -> None:
     page = visit(f"/rooms/#begin={SCENARIO}", "delete globalThis.WebAssembly")
     page.locator(".ready .node").first.wait_for()
     crash(page, "n2")
-    expect(page.locator(".site-said")).to_contain_text("does not support WebAssembly")
-    clock = page.locator(".clock")
-    expect(clock).not_to_have_text(clock.inner_text())
+    expect(page.locator(".site-said")).to_contain_text("WebAssembly")
+    page.wait_for_function(f"before => {TIME} !== before", arg=page.evaluate(TIME))
 
 
 @pytest.mark.slow
@@ -567,6 +572,7 @@ def test_whoever_has_asked_for_it_plays_any_move_without_a_network(visit: Open, 
     page.close()  # it may still be fetching ahead
     host.go()
     offline.context.new_cdp_session(offline).send("Network.clearBrowserCache")
+    offline.set_default_timeout(START_MS)
     offline.goto(host.address + UNLIKELY)
     assert rest(offline) == "won"
 
@@ -617,7 +623,10 @@ def test_a_released_link_to_the_first_round_opens_its_room(visit: Open) -> None:
 def test_an_experiments_link_waits_at_its_marks_also_after_a_reload_and_is_shared_again(visit: Open) -> None:
     samples = json.loads((HERE / "experiment-links.json").read_text(encoding="utf-8"))
     fragment = f"#e={samples['posed']['packed']}"
-    page = visit(f"/open?show=raft{fragment}")
+    page = visit(f"/open?show=raft{fragment}", STEP_PACE)
+    pose = [
+        command for mark in samples["posed"]["experiment"]["pose"]["marks"] for command in mark["commands"]
+    ]
     for is_last in (False, True):
         expect(page.locator(".what-if q")).to_have_text(
             samples["posed"]["experiment"]["title"], timeout=START_MS
@@ -626,7 +635,7 @@ def test_an_experiments_link_waits_at_its_marks_also_after_a_reload_and_is_share
         assert page.url.endswith(fragment)
         if not is_last:
             page.reload()
-    page.locator(".hands .pause").click()
+    go_on_from_the_marks(Hands(page), pose)
     expect(page.locator(".node.crashed")).to_have_count(1)
-    from_menu(page, "Share")
+    share(page)
     expect(page.locator("dialog textarea[readonly]")).to_have_value(re.compile(r"/below/open\?show=raft#e="))
