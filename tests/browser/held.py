@@ -156,8 +156,8 @@ def _opened(open_page: OpenPage, served: Served, what: dict[str, Any], **headers
 
 
 def _when_ready(page: Page) -> Page:
-    """A slide may hide the cluster."""
-    page.wait_for_selector(".informed .node", state="attached")
+    """A slide may hide the cluster, and a stage that has no room draws no servers."""
+    page.wait_for_selector(".informed .node, .informed.ready.no-cluster", state="attached")
     return page
 
 

@@ -6,6 +6,17 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from app.teach.classes import session
+from app.teach.classes.events import NO_LIMIT
+from tests.browser.desk import (
+    begin_with_details,
+    button,
+    choose_answer,
+    press,
+    reveal,
+    reveal_unanswered,
+    text,
+    unfold,
+)
 from tests.browser.held import CONTEXT, crash, on_lesson, on_plan, on_room, tell_to_the_end
 from tests.browser.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
 from tests.browser.test_class_practice import answer
@@ -28,7 +39,7 @@ READING = """() => {
 }"""
 
 FIGURE_BELOW_SENTENCE_PX = """() => {
-  const figure = [...document.querySelectorAll('#stage .node .body, #stage .board text')]
+  const figure = [...document.querySelectorAll('#stage .node .body, #stage :is(.shelf, .board) text')]
     .filter(el => el.checkVisibility({visibilityProperty: true}));
   const {top} = document.querySelector('.k-caption .caption-words').getBoundingClientRect();
   return Math.max(...figure.map(el => el.getBoundingClientRect().bottom)) - top;
@@ -44,17 +55,14 @@ def times_heard(page: Page, words: str) -> int:
     return " ".join(spoken(page)).count(words)
 
 
-def press(page: Page, name: str) -> None:
-    page.get_by_role("button", name=name, exact=True).first.press("Enter")
-
-
 def expect_focus_in(page: Page, selector: str) -> None:
     expect(page.locator(f"{selector}:focus-within")).to_have_count(1)
 
 
-def give_time(lead: Page, name: str, time: str) -> None:
+def give_time(lead: Page, name: str, percent: int) -> None:
+    unfold(lead, ".k-roster")
     lead.locator(".k-roster li", has_text=name).locator(".k-more").click()
-    lead.get_by_label(f"Time allowed in class for {name}").select_option(label=time)
+    lead.get_by_label(text("class.time.of", name=name)).select_option(str(percent))
 
 
 def check_reflow(page: Page) -> None:
@@ -66,34 +74,34 @@ def check_reflow(page: Page) -> None:
 def test_a_student_hears_each_turn_of_a_class_once_and_keeps_the_focus(open_page, served):
     held = on_plan(open_page, served, BREAK, SLIDE, QUESTION, BREAK)
     lead, ada = listen(held.lead), held.phone("Ada", script=LISTENING)
-    press(lead, "Begin")
+    press(lead, "class.begin")
     expect(lead.locator(".k-lobby, section.k-top")).to_have_count(0)
-    press(lead, "Next part")
+    press(lead, "class.plan.next")
     wait_to_hear(ada, "Slide. Raft. one leader. five nodes.")
-    press(lead, "Next part")
+    press(lead, "class.plan.next")
     wait_to_hear(ada, "Who may vote? 2 choices. All. Some.")
-    expect(ada.locator(":focus")).to_have_text("Question")
+    expect(ada.locator(":focus")).to_have_text(text("class.question"), use_inner_text=False)
     assert "2 choices" not in ada.locator(".k-asked").aria_snapshot()
     ada.keyboard.press("Tab")
     ada.keyboard.press("Tab")
     ada.keyboard.press("Enter")
-    wait_to_hear(ada, "Your answer: Some")
-    wait_to_hear(lead, "All students have answered")
-    press(lead, "Reveal")
+    wait_to_hear(ada, text("class.question.yours", value="Some"))
+    wait_to_hear(lead, text("class.ask.all"))
+    reveal(lead)
     wait_to_hear(ada, "Not quite. Right answer: All.")
     wait_to_hear(lead, "Some: 1 of 1.")
-    expect(ada.locator(".k-asked :focus")).to_have_text("Results")
-    ada.get_by_text("Everyone’s answers").click()
+    expect(ada.locator(".k-asked :focus")).to_have_text(text("class.question.revealed"), use_inner_text=False)
+    ada.get_by_text(text("class.question.tally")).click()
     assert "Your answer. 1 of 1" in " ".join(ada.locator(".k-results .own").aria_snapshot().split())
-    expect_focus_in(lead, ".k-asked")
+    expect_focus_in(lead, ".k-next")
     assert times_heard(ada, "Each node has a vote.") == 0
-    press(lead, "Explain why")
+    press(lead, "class.step.explain")
     wait_to_hear(ada, "Each node has a vote.")
     expect_focus_in(lead, "#class")
-    press(lead, "End the class")
+    press(lead, "class.end")
     expect_focus_in(lead, ".k-sure")
-    press(lead, "Yes")
-    wait_to_hear(ada, "This class is over.")
+    press(lead, "class.yes")
+    wait_to_hear(ada, text("class.over"))
     expect_focus_in(ada, "#class")
     for once in ("one leader", "2 choices", "Your answer", "Not quite", "Each node", "is over."):
         assert times_heard(ada, once) == 1, spoken(ada)
@@ -104,11 +112,11 @@ def test_a_student_hears_each_turn_of_a_class_once_and_keeps_the_focus(open_page
 def test_after_a_question_the_focus_goes_to_what_is_on_and_not_before_the_nickname(open_page, served):
     held = on_plan(open_page, served, QUESTION, {"kind": "explore", "minutes": 5})
     lead, ada = held.lead, held.phone("Ada")
-    press(lead, "Begin")
-    press(ada, "Some")
-    press(lead, "Reveal")
+    press(lead, "class.begin")
+    choose_answer(ada, "Some")
+    reveal(lead)
     expect(ada.locator(".k-results")).to_be_attached()
-    press(lead, "Next part")
+    press(lead, "class.plan.next")
     expect(ada.locator(".k-asked")).to_have_count(0)
     expect(ada.locator("#class :is(h2, .k-state):focus")).to_have_count(1)
 
@@ -118,9 +126,10 @@ def test_a_countdown_is_spoken_at_its_start_and_near_its_end(open_page, served, 
     held = on_plan(open_page, served, {"kind": "explore", "minutes": 5})
     ada, bo = (held.phone(name, script=LISTENING) for name in ("Ada", "Bo"))
     wait_to_hear(ada, "Try it yourself. 5 minutes left.")
-    give_time(held.lead, "Bo", "Twice the time")
+    unfold(held.lead, ".k-lobby-more")
+    give_time(held.lead, "Bo", 200)
     wait_to_hear(bo, "10 minutes left.")
-    press(held.lead, "Begin")
+    press(held.lead, "class.begin")
     expect(held.lead.locator("section.k-top")).to_have_count(0)
     for seconds, words in ((241, "seconds left."), (300, "Time to stop exploring.")):
         now = held.session.state.progress.since + seconds * 1000
@@ -134,18 +143,19 @@ def test_a_countdown_is_spoken_at_its_start_and_near_its_end(open_page, served, 
 def test_the_reveal_waits_for_a_student_with_more_time(open_page, served):
     held = on_plan(open_page, served, QUESTION)
     lead, ada, bo = held.lead, held.phone("Ada", script=LISTENING), held.phone("Bo")
-    press(lead, "Begin")
-    give_time(lead, "Ada", "No time limit")
-    expect(ada.locator(".k-me")).to_contain_text("No time limit")
-    press(bo, "Some")
-    press(lead, "Reveal")
+    press(lead, "class.begin")
+    expect(lead.locator(".k-question")).to_be_visible()
+    give_time(lead, "Ada", NO_LIMIT)
+    expect(ada.locator(".k-me")).to_contain_text(text("class.time.0"))
+    choose_answer(bo, "Some")
+    reveal(lead, 1, of=2)
     expect(lead.locator(".k-working")).to_contain_text("1 student with extra time can still answer")
     expect(bo.get_by_text("Voting has closed").first).to_be_visible()
-    wait_to_hear(ada, "You have extra time.")
-    press(ada, "All")
+    wait_to_hear(ada, text("class.time.yours"))
+    choose_answer(ada, "All")
     expect(lead.locator(".k-working")).to_have_count(0)
-    press(lead, "Reveal")
-    expect(ada.locator(".k-verdict")).to_have_text("Right")
+    reveal(lead, 2, of=2)
+    expect(ada.locator(".k-verdict")).to_have_text(text("class.question.right"))
     assert times_heard(ada, "Voting has closed") == 0
 
 
@@ -153,16 +163,17 @@ def test_the_reveal_waits_for_a_student_with_more_time(open_page, served):
 def test_a_practice_round_is_spoken_and_can_be_answered_at_400_percent(open_page, make_room):
     held = on_room(open_page, make_room())
     lead, ada = held.lead, held.phone("Ada", script=LISTENING)
-    press(lead, "Practise")
+    begin_with_details(held)
+    press(lead, "class.practice.open")
     expect_focus_in(lead, ".k-chooser")
-    press(lead, "Ask now")
+    press(lead, "class.practice.start")
     wait_to_hear(ada, "Practice round.")
     expect(ada.locator(".pq-prompt")).to_be_focused()
     wait_to_hear(ada, ada.locator(".pq-prompt").inner_text()[:20])
     check_reflow(ada)
     answer(held, ada)
     wait_to_hear(ada, "Sent:")
-    press(lead, "Reveal")
+    reveal(lead)
     expect(ada.locator(".pq-verdict")).to_be_focused()
     check_reflow(lead)
 
@@ -189,24 +200,16 @@ def test_a_reveal_says_its_run_then_its_verdict_and_the_wall_reflows(open_page, 
     assert stage["y"] + stage["height"] <= question["y"]
     assert not scrolls_sideways(wall)
     held.play_at_reading_pace()
-    lead.get_by_role("button", name="Reveal and play the run").first.click()
-    wait_to_hear(ada, "Not quite.")
+    reveal(lead)
+    wait_to_hear(ada, text("lesson.predict.wrong"))
     wait_to_hear(ada, "Three votes of five make n3 the leader")
     heard = " ".join(spoken(ada))
     assert heard.index("None of them has voted") < heard.index("Not quite.")
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("step", "buttons", "end"),
-    [
-        ("crash", ["Reveal and play the run"], "n5 wins"),
-        ("votes", ["Reveal votes"], "make n3 the leader"),
-    ],
-)
-def test_a_run_is_seen_at_400_percent_and_each_of_its_sentences_is_heard_once(
-    open_page, served, step, buttons, end
-):
+@pytest.mark.parametrize(("step", "end"), [("crash", "n5 wins"), ("votes", "make n3 the leader")])
+def test_a_run_is_seen_at_400_percent_and_each_of_its_sentences_is_heard_once(open_page, served, step, end):
     held = on_lesson(open_page, served, "raft-election", step)
     lead, ada = held.lead, held.phone("Ada", script=LISTENING)
     ada.set_viewport_size(LAPTOP_MAGNIFIED)
@@ -215,9 +218,8 @@ def test_a_run_is_seen_at_400_percent_and_each_of_its_sentences_is_heard_once(
     wait_to_hear(ada, "Your answer")
     ada.evaluate(READING)
     held.play_at_reading_pace()
-    for name in buttons:
-        press(lead, name)
-        expect(ada.locator(".k-results")).to_be_attached()
+    reveal(lead)
+    expect(ada.locator(".k-results")).to_be_attached()
     sentence = ada.locator(".k-caption .caption-words")
     expect(sentence).to_be_in_viewport(ratio=0.95)
     ada.wait_for_function(f"() => ({FIGURE_BELOW_SENTENCE_PX})() <= 0", timeout=2000)  # it scrolls
@@ -237,7 +239,7 @@ def test_a_detour_from_a_revealed_question_is_told_in_order_at_400_percent(open_
     lead.keyboard.press("x")
     ada.locator(".k-way").first.press("Enter")
     held.play_at_reading_pace()
-    press(lead, "Reveal and play the run")
+    reveal(lead)
     ada.locator(".k-results").wait_for(state="attached")
     assert ada.locator("[data-waits]").count() == 0
     wait_to_hear(ada, "n5 wins")
@@ -251,17 +253,19 @@ def test_a_detour_from_a_revealed_question_is_told_in_order_at_400_percent(open_
     lead.keyboard.press("PageDown")
     wait_to_hear(ada, "can confirm writes? 2 choices.")
     ada.locator(".k-way").first.press("Enter")
-    wait_to_hear(ada, "Your answer: Yes")
+    wait_to_hear(ada, text("class.question.yours", value="Yes"))
     expect(lead.locator(".k-count")).to_contain_text("1 of 1")
     lead.keyboard.press("PageDown")
+    wait_to_hear(ada, text("class.question.running"))
     tell_to_the_end(lead)
     wait_to_hear(ada, "is the new leader")
-    press(lead, "Explain why")
+    assert not times_heard(ada, "which is a majority")
+    press(lead, "class.step.explain")
     wait_to_hear(ada, "which is a majority")
     before = len(spoken(ada))
     ada.wait_for_timeout(3500)  # Orca has been this far behind
     assert "which is a majority" in ada.locator("#announcer").text_content()
-    press(lead, "Back to the lesson")
+    press(lead, "class.detour.lesson")
     ada.wait_for_function("n => spoken.slice(n).some(it => it.includes('n5 wins'))", arg=before)
     assert spoken(ada)[before:] == [
         "Back to the lesson. n5 wins with three of the five votes. n1 also became a candidate, but too late."
@@ -273,19 +277,19 @@ def test_only_the_button_takes_a_student_out_of_the_class(open_page, served):
     held = on_lesson(open_page, served, "raft-election", "votes")
     lead, ada = held.lead, held.phone("Ada", script=LISTENING)
     lead.keyboard.press("x")
-    press(ada, "3")
-    press(lead, "Reveal and play the run")
+    choose_answer(ada, "3")
+    reveal(lead)
     wait_to_hear(ada, "asks the others for their votes")
     held.together(lead, ada)
     for key in ("ArrowDown", "ArrowUp", "ArrowLeft", "ArrowRight", "Space", "Home", "End", "PageUp", *"rf,"):
         ada.keyboard.press(key)
-    press(ada, "Raise hand")  # the server answers in order
+    press(ada, "class.hand.up")  # the server answers in order
     wait_to_hear(ada, "Your hand is up")
-    expect(ada.locator(".k-state")).to_have_text("Following the teacher")
+    expect(ada.locator(".k-state")).to_have_text(text("class.follow.yes"), use_inner_text=False)
     held.together(lead, ada)
-    press(ada, "Try it yourself")
+    press(ada, "class.plan.explore")
     wait_to_hear(ada, "To follow the teacher again")
-    expect(ada.get_by_role("button", name="Back to the class")).to_have_accessible_description("")
+    expect(button(ada, "class.return")).to_have_accessible_description("")
 
 
 @pytest.mark.slow
@@ -301,7 +305,7 @@ def test_space_scrolls_a_students_page_and_says_nothing_of_a_driver(open_page, m
 def test_the_top_bar_of_a_student_who_explores_fits_a_narrow_phone(open_page, served):
     ada = on_lesson(open_page, served, "did-it-happen", "three-copies").phone("Ada")
     ada.set_viewport_size({"width": 360, "height": 740})
-    press(ada, "Try it yourself")
+    press(ada, "class.plan.explore")
     expect(ada.locator(".panel-toggle")).to_be_visible()
     expect(ada.locator(".menu-button")).to_be_in_viewport(ratio=1)
 
@@ -332,14 +336,14 @@ def test_back_in_the_class_its_verdict_is_in_the_window(open_page, served, has_c
     if has_cluster:
         lead.keyboard.press("x")
     else:
-        press(lead, "Begin")
+        press(lead, "class.begin")
     ada.locator(".k-way").first.press("Enter")
     expect(lead.locator(".k-count")).to_contain_text("1 of 1")
     held.play_at_reading_pace()
     lead.keyboard.press("x")
     expect(ada.locator(".k-verdict")).to_be_attached()
-    press(ada, "Try it yourself")
-    press(ada, "Back to the class")
+    press(ada, "class.plan.explore")
+    press(ada, "class.return")
     expect(ada.locator(".k-state.out")).to_have_count(0)
     ada.wait_for_timeout(500)  # the class's stage comes back
     expect(ada.locator(".k-asked h2")).to_be_focused()
@@ -351,13 +355,14 @@ def test_nothing_covers_the_focus_at_400_percent(open_page, served):
     held = on_plan(open_page, served, SLIDE, QUESTION)
     lead, ada = held.lead, held.phone("Ada")
     check_reflow(lead)
-    press(lead, "Begin")
+    press(lead, "class.begin")
     check_reflow(ada)
-    press(lead, "Next part")
-    press(ada, "Raise hand")
+    press(lead, "class.plan.next")
+    press(ada, "class.hand.up")
     ada.locator(".k-ways").wait_for()
     check_reflow(ada)
-    press(lead, "Show as a grid")
+    unfold(lead, ".k-roster")
+    press(lead, "class.grid.open")
     expect_focus_in(lead, ".k-grid")
     check_reflow(lead)
 
@@ -370,22 +375,22 @@ def test_a_teacher_is_asked_to_describe_each_image(open_page, served):
     files = [
         {"name": f"the log {n}.png", "mimeType": "image/png", "buffer": picture(n)} for n in ("red", "blue")
     ]
-    press(page, "Add a part at the end")
-    page.get_by_label("Add slides from images").set_input_files(files)
-    first = page.get_by_label("Description of the image").first
+    press(page, "plan.add.last")
+    page.get_by_label(text("plan.deck")).set_input_files(files)
+    first = page.get_by_label(text("plan.slide.label")).first
     expect(first).to_be_focused()
     expect(first).to_have_value("")
     expect(page.locator(".pl-undescribed")).to_contain_text("2 images have no description")
     page.keyboard.type("Three logs of different lengths")
     expect(page.locator(".pl-undescribed")).to_contain_text("1 image has")
-    press(page, "Move part 2 earlier")
+    page.get_by_role("button", name="Move part 2 earlier").press("Enter")
     wait_to_hear(page, "Part 2 is now part 1.")
     expect(page.get_by_role("button", name="Move part 1 earlier")).to_be_focused()
     check_reflow(page)
 
-    press(page, "More")
+    press(page, "plan.more")
     with page.expect_download() as saved:
-        press(page, "Save as a file")
+        press(page, "plan.file")
     page.goto(f"{served.address}/plans")
     expect(page.locator("#file")).to_be_enabled()
     page.locator("#file").set_input_files(saved.value.path())
@@ -405,10 +410,10 @@ def test_a_teacher_extends_the_homework_of_one_student(open_page, served):
     lead = open_page(
         f"/class/{homework.id}/lead#lead={homework.made['token']}", ready=False, script=LISTENING
     )
-    press(lead, "Ada")
+    lead.get_by_role("button", name="Ada", exact=True).first.press("Enter")
     later = time.strftime("%Y-%m-%dT12:34", time.gmtime(time.time() + 9 * 86_400))
     lead.get_by_label("Extended deadline for Ada").fill(later)
-    press(lead, "Extend")
+    press(lead, "class.time.extend")
     wait_to_hear(lead, "Ada has until")
     ada.reload()
     expect(ada.locator(".a-about")).to_contain_text("12:34")
@@ -417,14 +422,14 @@ def test_a_teacher_extends_the_homework_of_one_student(open_page, served):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("button", "form"), [(".k-name", ".k-rename"), (".k-ask", ".k-write")])
-def test_escape_closes_a_students_form(open_page, served, button, form):
+@pytest.mark.parametrize(("opener", "form"), [(".k-name", ".k-rename"), (".k-ask", ".k-write")])
+def test_escape_closes_a_students_form(open_page, served, opener, form):
     ada = on_lesson(open_page, served, "raft-election", "votes").phone("Ada")
-    ada.locator(button).press("Enter")
+    ada.locator(opener).press("Enter")
     expect(ada.locator(f"{form} :focus")).to_have_count(1)
     ada.keyboard.press("Escape")
     expect(ada.locator(form)).to_have_count(0)
-    expect(ada.locator(button)).to_be_focused()
+    expect(ada.locator(opener)).to_be_focused()
 
 
 @pytest.mark.slow
@@ -434,7 +439,7 @@ def test_a_student_who_follows_is_not_told_of_being_behind(open_page, served):
     held.lead.keyboard.press("x")
     wait_to_hear(ada, "How many votes")
     ada.keyboard.press("Alt+w")
-    wait_to_hear(ada, "There is no leader")
+    wait_to_hear(ada, text("outage.led"))
     assert [it for it in spoken(ada) if "Paused" in it or "earlier point" in it] == []
 
 
@@ -443,13 +448,14 @@ def test_a_withdrawn_prediction_is_heard_and_its_reason_is_seen_at_400_percent(o
     held = on_room(open_page, make_room())
     lead, ada = held.lead, held.phone("Ada", script=LISTENING)
     ada.set_viewport_size(LAPTOP_MAGNIFIED)
+    held.begin()
     lead.locator(".node.leads").click()
-    press(lead, "Let the class predict")
+    press(lead, "class.predict.ask")
     wait_to_hear(ada, "Who will lead a majority now?")
     lead.keyboard.press("PageUp")
-    wait_to_hear(ada, "The teacher has withdrawn the question.")
-    for name in ("Let the class predict", "Reveal"):
-        press(lead, name)
+    wait_to_hear(ada, text("class.question.withdrawn"))
+    press(lead, "class.predict.ask")
+    reveal_unanswered(lead)
     tell_to_the_end(lead)
-    press(lead, "Explain why")
+    press(lead, "class.step.explain")
     expect(ada.locator(".k-why")).to_be_in_viewport()

@@ -7,9 +7,9 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import OpenPage, Room
+from tests.browser.desk import ask
 from tests.browser.held import PLAYHEAD, Held, crash, on_room
 from tests.browser.pages import barriers, large_button, open_class
-from tests.browser.test_classes import ask
 from tests.limits import report_over
 from tests.serving import Served
 

@@ -5,10 +5,10 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
+from tests.browser.desk import begin, button, main_button, press, reveal, text
 from tests.browser.held import PLAYHEAD, crash, on_lesson, on_plan, skip_prediction
 from tests.browser.spoken import LISTENING, wait_to_hear
-from tests.browser.test_access_class import LAPTOP_MAGNIFIED, press
-from tests.browser.test_predictions import quieten
+from tests.browser.test_access_class import LAPTOP_MAGNIFIED
 
 pytestmark = pytest.mark.slow
 
@@ -47,10 +47,10 @@ def seen(page: Page) -> list[str]:
 
 def through_sentences(lead: Page, until: str) -> None:
     """Presses on while the step has sentences left."""
-    expect(lead.locator(".k-next .primary")).to_have_text("Next sentence")
-    while until not in (label := lead.locator(".k-next .primary").inner_text()):
+    expect(main_button(lead)).to_have_text(text("story.go"))
+    while main_button(lead).inner_text() != text(until):
         said = lead.locator(".k-caption").inner_text()
-        press(lead, label)
+        main_button(lead).click()
         expect(lead.locator(".k-caption")).not_to_have_text(said)
 
 
@@ -59,12 +59,10 @@ def before_the_explanation(open_page, served):
     part = {"kind": "lesson", "minutes": 5, "lesson": "raft-election", "from": "votes", "to": "crash"}
     held = on_plan(open_page, served, part)
     lead, wall, ada = held.lead, held.projector(), held.phone("Ada")
-    quieten(lead)
     lead.keyboard.press("PageDown")
     ada.locator(".k-way").last.click()
-    expect(lead.get_by_text("1 of 1 answered")).to_be_visible()
-    press(lead, "Reveal votes")
-    through_sentences(lead, "Explain why")
+    reveal(lead)
+    through_sentences(lead, "class.step.explain")
     return held, wall, ada
 
 
@@ -89,7 +87,7 @@ def test_a_long_question_and_its_run_come_in_turns(open_page, served):
     expect(wall.locator(".k-results")).to_have_css("opacity", "1", timeout=25_000)
     expect(ada.locator(".k-verdict")).to_be_in_viewport(ratio=0.95, timeout=25_000)
     assert [it for it in seen(wall) if "hears nothing" in it and "n3 leads" not in it] == []
-    press(lead, "Explain why")
+    press(lead, "class.step.explain")
     wait_to_hear(ada, "commits nothing")
     expect(ada.locator(".k-why .k-piece").first).to_be_in_viewport(ratio=0.95)
 
@@ -97,7 +95,7 @@ def test_a_long_question_and_its_run_come_in_turns(open_page, served):
     wait_to_hear(ada, "Raft: replicating the log")
     expect(lead.locator("#k-lesson")).to_be_visible()
     crash(lead, "n1")
-    expect(lead.get_by_role("button", name="Let the class predict")).to_be_visible()  # despite slow links
+    expect(button(lead, "class.predict.ask")).to_be_visible()  # despite slow links
 
 
 def test_nothing_flashes_around_a_reveal_and_two_detours(open_page, served):
@@ -108,13 +106,13 @@ def test_nothing_flashes_around_a_reveal_and_two_detours(open_page, served):
     wait_to_hear(ada, "Your answer")
     record(ada, ".k-asked :is(.k-note, .k-verdict), .stage-box .caption-words")
     held.play_at_reading_pace()
-    press(lead, "Reveal and play the run")
+    reveal(lead)
     wait_to_hear(ada, "make n3 the leader")
     for count in (1, 2):
         crash(lead, "n3")
         ada.wait_for_function("n => spoken.filter(it => it.includes('n3 is down')).length == n", arg=count)
-        press(lead, "Back to the lesson")
-        expect(ada.locator(".k-verdict")).to_have_text("Not quite")
+        press(lead, "class.detour.lesson")
+        expect(ada.locator(".k-verdict")).to_have_text(text("class.question.wrong"))
         expect(lead.locator(".k-caption")).to_contain_text("make n3 the leader")
         expect(lead.locator(".node.crashed")).to_have_count(0)  # or a click would restart n3
     flashes = ("Voting has closed", "You have not answered", "sends AppendEntries")
@@ -127,10 +125,10 @@ def test_only_the_lessons_sentences_show_on_the_way_back(open_page, served):
     lead, wall = held.lead, held.projector()
     caption = wall.locator(".caption-words:visible")
     held.begin()
-    press(lead, "Next step")
-    press(lead, "Reveal answer")
+    press(lead, "class.next")
+    press(lead, "class.step.reveal")
     expect(caption).to_contain_text("n2 remembers")
-    expect(lead.locator(".k-next .primary")).to_have_text("Explain why")
+    expect(main_button(lead)).to_have_text(text("class.step.explain"))
     record(wall, ".caption-words")
     for _ in ("to the vote", "to the step before"):
         lead.keyboard.press("PageUp")
@@ -138,7 +136,7 @@ def test_only_the_lessons_sentences_show_on_the_way_back(open_page, served):
     assert [it[:10] for it in seen(wall)] in (["n2 remembe", "n2 crashes"], ["n2 crashes"])
 
     crash(lead, "n3")
-    expect(lead.get_by_role("button", name="Let the class predict")).to_be_visible()
+    expect(button(lead, "class.predict.ask")).to_be_visible()
     expect(caption).to_contain_text("n2, n3, n5 are down")
     record(wall, ".caption-words")
     lead.keyboard.press("PageUp")
@@ -149,28 +147,23 @@ def test_only_the_lessons_sentences_show_on_the_way_back(open_page, served):
 def test_a_prediction_shows_what_each_acceptor_holds(open_page, served):
     held = on_lesson(open_page, served, "paxos-safe", "red-again")
     lead, wall, ada = held.lead, held.projector(), held.phone("Ada")
-    quieten(lead)
     lead.keyboard.press("PageDown")
     expect(lead.locator(".k-caption")).to_contain_text("Back to before")
-    press(lead, "Next sentence")
+    press(lead, "story.go")
     expect(lead.locator(".k-caption")).to_contain_text("It finds red")
     held.together(lead, wall)
     lead.locator('[data-node="n1"]').click()
-    press(lead, "Let the class predict")
-    evidence = [page.locator(".board", has_text=re.compile("blue.{1,5}ballot 3")) for page in (wall, ada)]
+    press(lead, "class.predict.ask")
     ada.locator(".k-way").first.click()
-    expect(lead.get_by_text("1 of 1 answered")).to_be_visible()
-    for board in evidence:
-        expect(board).to_be_visible()
-    press(lead, "Reveal votes")
-    press(lead, "Next sentence")
-    expect(wall.locator(".board", has_text="last accepted")).to_have_count(0)
+    for page in (wall, ada):
+        expect(page.locator(".k-question")).to_be_visible()
+        for node, accepted in (("n1", "3.n1 blue"), ("n2", "1.n1 red"), ("n5", "4.n5 red")):
+            expect(page.locator(f'[data-server="{node}"] .shelf')).to_contain_text(accepted)
 
 
 def test_a_detour_says_that_the_lesson_still_drops_messages(open_page, served):
     held = on_lesson(open_page, served, "2pc-blocks", "dies")
     lead = held.lead
-    quieten(lead)
     lead.keyboard.press("PageDown")
     expect(lead.locator(".k-question")).to_contain_text("What does n3 do?")
     crash(lead, "n2")
@@ -179,7 +172,7 @@ def test_a_detour_says_that_the_lesson_still_drops_messages(open_page, served):
     skip_prediction(lead)
     for words in ("in flight to n1", "sends the commit"):
         expect(sentence).to_contain_text(words)
-        press(lead, "Next sentence")
+        press(lead, "story.go")
     expect(sentence).to_contain_text("Blocked")
     expect(lead.locator(".k-setup:visible")).to_contain_text("dropped or held on purpose")
 
@@ -192,8 +185,8 @@ def test_the_wall_keeps_up_with_answers_and_presses(open_page, served):
     expect(wall.locator(".k-options")).to_have_css("opacity", "0")
     ada.locator(".k-way").first.click()
     expect(wall.locator(".k-options")).to_have_css("opacity", "1")
-    press(lead, "Reveal")
-    press(lead, "Explain why")
+    reveal(lead)
+    press(lead, "class.step.explain")
     expect(wall.locator(".k-why .k-piece > span").first).to_have_css("opacity", "1")
 
 
@@ -203,22 +196,22 @@ def test_the_explanation_has_a_press_of_its_own(open_page, served):
     expect(wall.locator(".k-caption")).to_contain_text("make n3 the leader")
     assert [page.locator(".k-why").count() for page in (lead, wall, ada)] == [1, 0, 0]
 
-    press(lead, "Explain why")
+    press(lead, "class.step.explain")
     for page in (wall, ada):
         expect(page.locator(".k-why .k-piece > span").last).to_have_css("opacity", "1")
         expect(page.locator(".k-caption")).to_be_hidden()
     expect(wall.locator(".k-results li:visible")).to_have_text(re.compile("✓.*3"))
     expect(ada.locator(".k-results")).to_be_hidden()
-    ada.get_by_text("Everyone’s answers").click()
+    ada.get_by_text(text("class.question.tally")).click()
     expect(ada.locator(".k-results .own")).to_be_visible()
 
     lead.keyboard.press("PageUp")
     expect(wall.locator(".k-results li:visible")).to_have_count(3)
     expect(wall.locator(".k-caption:visible")).to_contain_text("make n3 the leader")
-    press(lead, "Explain why")
+    press(lead, "class.step.explain")
     expect(wall.locator(".k-why")).to_be_visible()
     record(wall, ".k-caption")
-    press(lead, "Next step")
+    press(lead, "class.next")
     expect(wall.locator(".k-caption:visible")).to_contain_text("These messages are its")
     assert [it for it in seen(wall) if "make n3 the leader" in it] == []
     expect(wall.locator(".k-asked")).to_have_count(0)
@@ -226,34 +219,33 @@ def test_the_explanation_has_a_press_of_its_own(open_page, served):
 
 def test_the_desk_says_when_it_has_no_prediction(open_page, served):
     held = on_lesson(open_page, served, "raft-election", "heartbeats")
-    expect(held.lead.locator("#k-lesson")).to_be_visible()
+    begin(held)
     held.does("link n1 -> n2 delay 200ms")
     held.lead.evaluate(f"{PLAYHEAD}.follow()")  # the screen rests before that command
     crash(held.lead, "n3")
-    expect(held.lead.locator(".k-no-prediction")).to_contain_text("Ask your own")
+    expect(held.lead.locator(".k-no-prediction")).to_contain_text(text("class.predict.own"))
 
 
 def test_a_predictions_vote_survives_page_up_and_a_reload(open_page, served):
     held = on_lesson(open_page, served, "raft-election", "heartbeats")
     lead, ada = held.lead, held.phone("Ada")
-    quieten(lead)
     lead.keyboard.press("PageDown")
     expect(ada.locator(".k-caption")).to_contain_text("These messages are its")
     held.together(lead, ada)
     crash(lead, "n3")
-    press(lead, "Let the class predict")
+    press(lead, "class.predict.ask")
     ada.get_by_role("button", name="Another server").click()
-    expect(lead.get_by_text("1 of 1 answered")).to_be_visible()
+    expect(lead.get_by_text(text("class.question.count", count=1, of=1))).to_be_visible()
     lead.keyboard.press("PageUp")
-    press(ada, "Try it yourself")
+    press(ada, "class.plan.explore")
     expect(ada.locator("body.exploring")).to_be_attached()
-    press(lead, "Let the class predict")
+    press(lead, "class.predict.ask")
     expect(ada.locator('.k-way[aria-pressed="true"]')).to_have_text("Another server")
     expect(ada.locator("body.exploring")).to_have_count(0)
     lead.reload()
     lead.wait_for_function(f"() => document.querySelector('.k-count') && {PLAYHEAD}.roomPlayer?.untoldOrigin")
-    press(lead, "Reveal votes")
-    expect(lead.locator(".k-next .primary")).to_have_text("Next sentence")
+    press(lead, "class.step.votes")
+    expect(main_button(lead)).to_have_text(text("story.go"))
     assert len(held.session.state.questions) == 1
 
 
@@ -263,11 +255,11 @@ def test_the_last_walls_after_two_protocols_side_by_side(open_page, served):
     lead, wall = held.lead, held.projector()
     held.begin()
     expect(wall.locator("body.pair")).to_be_attached()
-    press(lead, "Next part")
+    press(lead, "class.plan.next")
     expect(wall.locator(".k-voices")).to_be_visible()
     expect(wall.locator(".caption:visible")).to_have_count(0)
-    press(lead, "End the class")
-    press(lead, "Yes")
+    press(lead, "class.end")
+    press(lead, "class.yes")
     expect(wall.locator(".k-over")).to_be_visible()
     wall.set_viewport_size({"width": 1920, "height": 1080})
     assert wall.locator("#class").bounding_box()["width"] > 0.9 * wall.viewport_size["width"]

@@ -7,6 +7,7 @@ from playwright.sync_api import Page, expect
 
 from app.teach.classes.events import LEAD, Ask
 from tests.browser.conftest import OpenPage
+from tests.browser.desk import button, main_button, reveal_unanswered, text
 from tests.browser.held import CONTEXT, on_plan
 from tests.browser.test_class_pace import TWO_LEADERS
 from tests.serving import Served
@@ -32,7 +33,7 @@ def test_the_back_row_reads_a_poll_and_no_menu_covers_it(open_page: OpenPage, se
     lead, ada = held.lead, held.phone("Ada")
     ada.evaluate(f"{CONTEXT}.dialogs.node('n1')")
     expect(ada.locator(".menu")).to_be_visible()
-    lead.locator(".k-next .primary").click()
+    main_button(lead).click()
     expect(ada.locator(".k-asked .k-eyebrow")).to_be_focused()
     expect(ada.locator(".menu")).to_have_count(0)
     expect(wall.locator(".k-options li")).to_have_count(3)
@@ -41,26 +42,28 @@ def test_the_back_row_reads_a_poll_and_no_menu_covers_it(open_page: OpenPage, se
 
     ada.keyboard.press("?")
     expect(ada.locator("dialog[open]")).to_be_visible()
-    lead.get_by_role("button", name="Second vote").click()
+    button(lead, "class.ask.again").click()
     expect(ada.locator("dialog[open]")).to_have_count(0)
-    ada.get_by_role("button", name="Raise hand").click()
-    expect(ada.get_by_role("button", name="Lower hand")).to_be_visible()
-    ada.get_by_role("link", name="Leave").press("Enter")  # a question hides it until it has the focus
+    button(ada, "class.hand.up").click()
+    expect(button(ada, "class.hand.down")).to_be_visible()
+    ada.get_by_role("link", name=text("class.leave")).press(
+        "Enter"
+    )  # a question hides it until it has the focus
     expect(lead.locator(".k-people")).to_contain_text("0 here")
     assert not held.session.state.people["p1"].hand
 
-    lead.get_by_role("button", name="Next part").click()
+    button(lead, "class.plan.next").click()
     expect(wall.locator(".k-question")).to_contain_text("basic Raft")
     expect_readable(wall)
-    lead.get_by_role("button", name="Reveal", exact=True).click()
+    reveal_unanswered(lead)
     expect(wall.locator(".k-results")).to_be_visible()
     expect_readable(wall)
-    lead.get_by_role("button", name="Explain why").click()
+    button(lead, "class.step.explain").click()
     expect(wall.locator(".k-why")).to_have_css("font-size", "36px")
     expect_readable(wall)
 
-    text = "What happens when a leader is cut off with a follower? " * 4
-    long = Ask("choices", text, ("It still leads, but it can commit nothing at all",) * 5)
+    question = "What happens when a leader is cut off with a follower? " * 4
+    long = Ask("choices", question, ("It still leads, but it can commit nothing at all",) * 5)
     served.inside(lambda: held.session.say(LEAD, long))
     expect(wall.locator(".k-options li")).to_have_count(5)
     expect_readable(wall)
@@ -83,7 +86,7 @@ def test_the_wall_answers_every_key_of_a_clicker(open_page: OpenPage, served: Se
     wall = held.lead.context.new_page()
     wall.goto(f"{served.address}/class/{held.id}/projector")
     ada, *_ = (held.phone(name) for name in ("Ada", "Bob", "Cy"))
-    held.lead.get_by_role("button", name="Begin").first.click()
+    button(held.lead, "class.begin").first.click()
     expect(wall.locator(".k-question")).to_be_visible()
     for key in (".", "b"):
         wall.keyboard.press(key)
@@ -97,7 +100,7 @@ def test_the_wall_answers_every_key_of_a_clicker(open_page: OpenPage, served: Se
     expect(wall.locator(".k-asked + .k-for-lead")).to_contain_text("Most have not answered yet")
     assert held.session.state.vote
     wall.keyboard.press("PageDown")
-    expect(held.lead.get_by_role("button", name="Ask it again")).to_be_visible()
+    expect(held.lead.locator(".k-asked > .k-results")).to_be_visible()
     expect(wall.locator(".k-for-lead")).to_have_count(0)
     wall.keyboard.press("PageDown")
     expect(wall.locator(".k-for-lead")).to_contain_text("That was the last step")

@@ -8,6 +8,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import OpenPage
+from tests.browser.desk import button, end_class, text, unfold
 from tests.browser.held import Held, crash, on_lesson, on_plan
 from tests.browser.test_evening import LESSON, QUESTION
 from tests.serving import Served
@@ -15,20 +16,20 @@ from tests.teach.classes.images import picture
 
 
 def end(held: Held) -> None:
-    held.lead.get_by_role("button", name="End the class").click()
-    held.lead.get_by_role("button", name="Yes", exact=True).click()
-    expect(held.lead.get_by_role("heading", name="This class is over.")).to_be_visible()
+    end_class(held.lead)
+    expect(held.lead.get_by_role("heading", name=text("class.over"))).to_be_visible()
 
 
 @pytest.mark.slow
 def test_the_lead_learns_who_can_join_and_has_the_link_at_hand(open_page: OpenPage, served: Served) -> None:
     held = on_lesson(open_page, served, "raft-election")
     lead, wall = held.lead, held.projector()
-    expect(lead.get_by_label("Link for students")).to_have_value(f"{served.address}/join?id={held.id}")
+    unfold(lead, ".k-lobby-more")
+    expect(lead.get_by_label(text("class.invite"))).to_have_value(f"{served.address}/join?id={held.id}")
     expect(lead.get_by_text("Students at home can’t open this address.")).to_be_visible()
-    lead.get_by_role("button", name="Copy for a chat").click()
-    expect(lead.locator(".k-invite .button")).to_have_text("Copied")
-    manual = lead.get_by_role("link", name="How to run one").get_attribute("href")
+    button(lead, "class.invite.copy").click()
+    expect(lead.locator(".k-invite .button")).to_have_text(text("class.link.copied"))
+    manual = lead.get_by_role("link", name=text("class.at.remote.help")).get_attribute("href")
     assert "Running a server for others" in served.http.get(manual or "").text
     expect(wall.locator(".k-no-way")).to_be_visible()
     lead.keyboard.press("PageDown")
@@ -38,16 +39,17 @@ def test_the_lead_learns_who_can_join_and_has_the_link_at_hand(open_page: OpenPa
 @pytest.mark.slow
 def test_an_absent_student_can_think_before_seeing_the_answer(open_page: OpenPage, served: Served) -> None:
     held = on_plan(open_page, served, QUESTION, LESSON)
-    held.lead.get_by_role("button", name="Begin").first.click()
+    button(held.lead, "class.begin").first.click()
     expect(held.lead.locator(".k-question")).to_be_visible()
+    button(held.lead, "class.plan.next").click()  # without a reveal
     end(held)
     absent = open_page(f"/join?id={held.id}", ready=False)
     absent.locator("#enter:enabled").click()
     expect(absent.locator(".k-mine ul li")).to_have_text(["One", "Two"])
-    for text in ("Right answer: Two", "One in each term."):
-        expect(absent.get_by_text(text)).to_be_hidden()
-    absent.get_by_text("Show the answer").click()
-    expect(absent.get_by_text("Right answer: Two")).to_be_visible()
+    for words in (text("class.question.truth", value="Two"), "One in each term."):
+        expect(absent.get_by_text(words)).to_be_hidden()
+    absent.get_by_text(text("class.mine.show")).click()
+    expect(absent.get_by_text(text("class.question.truth", value="Two"))).to_be_visible()
     for page in (held.lead, absent):
         expect(page.locator("#class")).to_contain_text(re.compile(r"\d\d:\d\d (GMT|UTC)"))
 
@@ -65,8 +67,8 @@ def test_an_image_that_is_opened_as_a_plan_is_sent_to_the_slides(open_page: Open
 def test_a_scenario_says_nothing_of_its_own_during_a_detour(open_page: OpenPage, served: Served) -> None:
     held = on_plan(open_page, served, QUESTION | {"scenario": "leader-cut-off", "at": "205ms"})
     lead = held.lead
-    lead.get_by_role("button", name="Begin").click()
-    expect(lead.get_by_role("button", name="Reveal", exact=False).first).to_be_visible()
+    button(lead, "class.begin").click()
+    expect(lead.locator(".k-question")).to_be_visible()
     lead.evaluate("""() => {
       globalThis.said = [];
       const captions = () => [...document.querySelectorAll('.caption-words')];
@@ -75,7 +77,7 @@ def test_a_scenario_says_nothing_of_its_own_during_a_detour(open_page: OpenPage,
     held.play_at_reading_pace()
     crash(lead, "n1")
     expect(lead.locator(".caption-words:visible")).to_contain_text("n1 is down")
-    lead.get_by_role("button", name="Next sentence").first.click()  # in a class, the first one waits
+    button(lead, "story.go").click()  # in a class, the first one waits
     expect(lead.locator(".caption-words:visible")).to_contain_text("n3 is the new leader")
     assert [it for it in lead.evaluate("said") if "still the leader of term 1" in it] == []
 

@@ -236,7 +236,7 @@ def test_a_challenge_that_is_set_alone_offers_its_lesson(course: Term, device: D
     expect(page.locator(".l-context")).to_contain_text("step 10 of the lesson")
     expect(page.locator(".l-context")).to_be_in_viewport()
     page.get_by_role("button", name="Begin with the first").click()
-    expect(page.locator(".l-count")).to_contain_text("1 / ")
+    expect(page.get_by_text("Three machines will keep x").locator("visible=true").first).to_be_in_viewport()
     expect(page.locator(".l-context")).to_have_count(0)
 
 

@@ -11,7 +11,8 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import PHONE, WIDE, OpenPage
-from tests.browser.held import CRASHED, Held, on_lesson, on_plan
+from tests.browser.desk import button, end_class, reveal, reveal_unanswered, text, unfold
+from tests.browser.held import CRASHED, Held, on_lesson, on_plan, skip_prediction
 from tests.browser.pages import barriers, check_looks
 from tests.serving import Served
 from tests.teach.classes.images import picture
@@ -54,9 +55,9 @@ def choose_part(page: Page, index: int) -> Locator:
 
 def go_to_screen(lead: Page, screen: str) -> None:
     """Jump to a screen from the desk's overview."""
-    lead.get_by_role("button", name="Storyboard").click()
+    button(lead, "class.storyboard").click()
     row = choose_part(lead, int(screen.partition("/")[0])).locator(f'[data-screen="{screen}"]')
-    row.get_by_role("button", name="Go here").click()
+    button(row, "storyboard.jump").click()
 
 
 def drop(page: Page, **files: tuple[str, bytes]) -> None:
@@ -82,15 +83,17 @@ def test_a_deck_is_dropped_ordered_saved_and_opened_again(
     expect(cards).to_have_count(1)
     drop(page, Slide10=large, Slide2=small)
     expect(cards).to_have_count(3)
-    expect(page.get_by_label("Description of the image")).to_be_focused()
+    expect(page.get_by_label(text("plan.slide.label"))).to_be_focused()
     cards.last.drag_to(cards.first, target_position={"x": 4, "y": 20})
     expect(page.locator(".fs-title")).to_have_text(["Slide", "Break", "Slide"])
     cards.first.press("Delete")
-    expect(page.get_by_text("Saved.", exact=True)).to_be_visible()  # the server has deleted its image
+    expect(
+        page.get_by_text(text("plan.saved"), exact=True)
+    ).to_be_visible()  # the server has deleted its image
     page.get_by_role("button", name="Undo").click()
     expect(cards).to_have_count(3)
-    choose_part(page, 2).get_by_role("button", name="Add text").click()
-    page.get_by_label("Text in Markdown").fill("# Terms <img src=x>")
+    choose_part(page, 2).get_by_role("button", name=text("plan.slide.write")).click()
+    page.get_by_label(text("plan.slide.text")).fill("# Terms <img src=x>")
     expect(page.locator(".fs-slide h1")).to_have_text("Terms <img src=x>")
     check_looks(page, (PHONE, "dark"), (WIDE, ""))
 
@@ -99,7 +102,7 @@ def test_a_deck_is_dropped_ordered_saved_and_opened_again(
         page.get_by_role("button", name="Save as a file").click()
     download.value.save_as(file := tmp_path / "plan.json")
     page.get_by_role("button", name="Delete").click()
-    page.get_by_role("button", name="Yes").click()
+    button(page, "class.yes").click()
     page.locator("#file:enabled").wait_for(state="attached")
     images = json.loads(file.read_text(encoding="utf-8"))["images"]
     assert [served.http.get(f"/api/images/{id}").status_code for id in images] == [404, 404]
@@ -114,31 +117,29 @@ def test_each_screen_shows_what_belongs_to_the_part(open_page: OpenPage, served:
     held = on_plan(open_page, served, slide, {"kind": "break", "minutes": 10}, QUESTION, with_run)
     lead, wall, ming = held.lead, held.projector(), held.phone("小明", locale="zh-CN")
     wall.set_viewport_size(WALL)
-    lead.get_by_role("button", name="Begin").click()
+    button(lead, "class.begin").click()
     expect(ming.locator(".k-board h1")).to_have_text("议程")
     expect(wall.locator(".k-lobby")).to_have_count(0)
     wall.wait_for_function(f"() => ({IS_ON_TOP})(document.querySelector('.k-board li:last-child'))")
     assert not barriers(ming)
     lead.keyboard.press("g")
-    expect(
-        lead.get_by_text("The class or the lesson sets the pace")
-    ).to_be_visible()  # though the stage is not
+    expect(lead.get_by_text(text("story.why.led"))).to_be_visible()  # though the stage is not
 
     lead.locator("#topbar").get_by_role("link", name="Raft").first.click()
     expect(wall.locator('[data-node="n1"]')).to_be_visible()
-    lead.get_by_role("button", name="Back to the plan").click()
+    button(lead, "class.detour.plan").click()
     expect(wall.locator(".k-board h1")).to_be_visible()
     expect(lead.locator(".k-board h1")).to_be_visible()
     lead.keyboard.press("ArrowRight")
     expect(wall.get_by_role("timer")).to_contain_text("9:5")
-    lead.get_by_role("button", name="Next part").click()
+    button(lead, "class.plan.next").click()
     expect(wall.get_by_text("How many leaders?")).to_be_visible()
     for page in (lead, wall, ming):
         expect(page.locator('[data-node="n1"]')).to_be_hidden()
 
-    lead.get_by_role("button", name="Next part").click()
+    button(lead, "class.plan.next").click()
     expect(wall.locator('[data-node="n1"]')).to_be_visible()
-    lead.get_by_role("button", name="Reveal", exact=True).click()
+    reveal_unanswered(lead)
     held.together(lead, wall, ming, before=0)
     expect(wall.locator(".k-caption:visible")).to_contain_text(
         "n1 has not heard of it, and still leads term 1"
@@ -147,43 +148,13 @@ def test_each_screen_shows_what_belongs_to_the_part(open_page: OpenPage, served:
         True,
         True,
     ]
-    lead.get_by_role("button", name="Explain why").click()
+    button(lead, "class.step.explain").click()
     expect(wall.get_by_text("One in each term.")).to_be_visible()
 
 
 def play_step(held: Held) -> None:
     held.play_at_reading_pace()
     held.begin()
-
-
-@pytest.mark.slow
-def test_a_crash_during_a_lesson_plays_on_everywhere_until_the_lead_returns(
-    open_page: OpenPage, served: Served
-) -> None:
-    held = on_lesson(open_page, served, "raft-election", "heartbeats")
-    lead, wall, ada = held.lead, held.projector(), held.phone("Ada")
-    play_step(held)
-    expect(wall.locator(".k-caption")).to_contain_text("As long as the heartbeats")
-    end = held.together(lead, wall, ada)
-    lead.locator('[data-node="n3"]').dblclick()
-    for page in (lead, wall, ada):
-        expect(page.locator('[data-node="n3"]')).to_have_class(CRASHED)
-        expect(page.get_by_text("As long as the heartbeats")).to_have_count(0)
-    expect(lead.get_by_role("button", name="Let the class predict")).to_be_visible()
-    lead.locator('[data-action="story.go"]').click()
-    for page in (lead, wall, ada):
-        expect(page.locator(".caption-words:visible")).to_contain_text("is the new leader")
-        expect(page.locator("[data-node].up.leads")).to_have_count(1)
-
-    expect(wall.locator(".k-detour")).to_have_text("What if? A detour from the lesson")
-
-    lead.reload()
-    lead.get_by_role("button", name="Back to the lesson").click()
-    expect(wall.locator(".k-detour")).to_have_count(0)
-    for page in (lead, wall, ada):
-        expect(page.locator('[data-node="n3"]')).not_to_have_class(CRASHED)
-        expect(page.locator(".k-caption")).to_contain_text("As long as the heartbeats")
-    assert held.together(lead, wall, ada) == end
 
 
 @pytest.mark.slow
@@ -194,10 +165,10 @@ def test_the_lead_sees_question_notes_and_hands_without_scrolling(
     lead, ada = held.lead, held.phone("Ada")
     lead.set_viewport_size(DESK)
     play_step(held)
-    ada.get_by_role("button", name="Raise hand").click()
-    ada.get_by_role("button", name="Ask", exact=True).click()
+    button(ada, "class.hand.up").click()
+    button(ada, "class.write").click()
     ada.locator("textarea").fill("What if the leader crashes now?")
-    ada.get_by_role("button", name="Send").click()
+    button(ada, "class.write.send").click()
     expect(lead.locator(".k-hands li")).to_have_count(2)
     wanted = (
         ".k-question",
@@ -210,7 +181,8 @@ def test_the_lead_sees_question_notes_and_hands_without_scrolling(
     assert [it for it in wanted if not is_in_sight(lead.locator(it))] == []
     assert lead.locator(".k-top").evaluate("it => it.offsetHeight") < 60
     assert not barriers(lead)
-    lead.get_by_role("button", name="Show as a grid").click()
+    unfold(lead, ".k-roster")
+    button(lead, "class.grid.open").click()
     assert is_in_sight(lead.get_by_role("button", name="Raised hands: 1. Written questions: 1."))
     assert lead.title().startswith("(2) ")
 
@@ -224,36 +196,36 @@ def test_homework_from_another_device_and_the_class_afterwards(open_page: OpenPa
     expect(choose_part(lead, 2).locator(".fs-begins")).to_have_text("at 11 min")
     lead.get_by_role("button", name="More").click()
     expect(lead.locator(".pl-home")).to_contain_text("lessons become homework")
-    lead.get_by_role("button", name="Teach it now").click()
+    button(lead, "plans.teach").click()
     lead.locator(".k-top").wait_for()
     held = Held(open_page, served, lead)
     ada = held.phone("Ada")
     play_step(held)
-    for text in ("An easy one?", "How many leaders?"):
-        lead.get_by_role("button", name="Next part").click()
-        expect(ada.locator(".k-question")).to_have_text(text)
+    for question in ("An easy one?", "How many leaders?"):
+        button(lead, "class.plan.next").click()
+        expect(ada.locator(".k-question")).to_have_text(question)
         ada.get_by_role("button", name="One").click()
-        expect(lead.get_by_text("1 of 1 answered")).to_be_visible()
-    lead.get_by_role("button", name="End the class").click()
-    lead.get_by_role("button", name="Yes", exact=True).click()
+        expect(lead.get_by_text(text("class.question.count", count=1, of=1))).to_be_visible()
+    reveal(lead)
+    end_class(lead)
 
-    ada.get_by_role("button", name="Continue on another device").click()
-    link = ada.get_by_label("Personal link", exact=True).input_value()
+    button(ada, "class.seat").click()
+    link = ada.get_by_label(text("class.seat.link"), exact=True).input_value()
     laptop = open_page(link[link.index("/class/") :], ready=False)
-    expect(laptop.locator(".k-mine")).to_contain_text("Your answer: One")
+    expect(laptop.locator(".k-mine")).to_contain_text(text("class.question.yours", value="One"))
     absent = open_page(f"/join?code={held.session.class_facts.code}", PHONE, ready=False)
     absent.locator("#name").fill("Ada")
     absent.locator("#enter:enabled").click()
     expect(absent.locator("#taken")).to_contain_text("Somebody called “Ada” is already in this class.")
     assert len(held.session.state.people) == 1
-    absent.get_by_role("button", name="I am another person with this name").click()
+    button(absent, "join.namesake").click()
     expect(absent.get_by_text("You are Ada (2).")).to_be_visible()
     expect(absent.get_by_role("button", name="Challenge")).to_be_visible()
 
     for address, classes in ((f"{served.address}/teach", "#classes li"), (editor, ".taught-classes li")):
         lead.goto(address)
         if address == editor:
-            lead.get_by_role("button", name="Classes and more").click()
+            button(lead, "plan.more.taught").click()
         expect(lead.locator(classes).first).to_contain_text("2 students")
     lead.locator(".taught-classes a").click()
     expect(lead.locator(".k-grid thead th")).to_contain_text(["Students", "Q1", "Q2", "Q3", "C1"])
@@ -261,17 +233,17 @@ def test_homework_from_another_device_and_the_class_afterwards(open_page: OpenPa
     expect(lead.locator(".k-grid thead small")).to_have_text(
         ["nobody", "1 of 1 right", "0 of 1 right", "nobody"]
     )
-    expect(lead.locator(".k-grid tbody tr").last).to_contain_text("absent")
+    expect(lead.locator(".k-grid tbody tr").last).to_contain_text(text("class.roster.absent"))
     expect(lead.locator(".k-kept li").first).to_contain_text("1 of 1 wrong Q3 · How many leaders?")
     expect(lead.locator(".k-roster li").first).to_contain_text("1 right, 1 wrong")
     assert not barriers(lead)
 
     lead.get_by_role("button", name="Actions for Ada (2)").click()
     lead.get_by_text("Same person as").click()
-    lead.get_by_label("The seat to keep").select_option(label="Ada")
-    lead.get_by_role("button", name="Merge the seats").click()
+    lead.get_by_label(text("class.merge.into")).select_option(label="Ada")
+    button(lead, "class.merge.do").click()
     expect(lead.locator(".k-grid tbody tr")).to_have_count(1)
-    expect(absent.locator(".k-mine")).to_contain_text("Your answer: One")
+    expect(absent.locator(".k-mine")).to_contain_text(text("class.question.yours", value="One"))
 
 
 @pytest.mark.slow
@@ -286,21 +258,24 @@ def test_a_detour_goes_on_and_back_by_sentences_on_all_screens(open_page: OpenPa
 
     lead.keyboard.press("PageDown")
     expect(wall.locator(".k-caption")).to_contain_text("These messages are its")
-    held.together(lead, wall, ada)
-    lead.locator('[data-node="n3"]').click()
+    left = held.together(lead, wall, ada)
+    lead.locator('[data-node="n3"]').dblclick()  # which must not restart it
     all_show("n3 is down")
-    lead.locator('[data-action="story.go"]').click()  # skips the prediction
+    skip_prediction(lead)
     all_show("timer runs out")
     lead.keyboard.press("PageUp")
     all_show("n3 is down")
     wall.keyboard.press("PageDown")
     all_show("timer runs out")
-    lead.locator('[data-action="story.back"]').click()
+    button(lead, "class.clicker.back").click()
     all_show("n3 is down")
     lead.reload()
     all_show("n3 is down")
-    expect(wall.locator(".k-detour")).to_be_visible()
+    expect(wall.locator(".k-detour")).to_have_text(text("class.detour.wall.lesson"))
     expect(wall.locator(".trail-button:visible")).to_have_count(0)
-    lead.get_by_role("button", name="Back to the lesson").click()
+    button(lead, "class.detour.lesson").click()
     for page in (lead, wall, ada):
         expect(page.locator(".k-caption")).to_contain_text("These messages are its")
+        expect(page.locator('[data-node="n3"]')).not_to_have_class(CRASHED)
+    expect(wall.locator(".k-detour")).to_have_count(0)
+    assert held.together(lead, wall, ada) == left

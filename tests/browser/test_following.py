@@ -8,6 +8,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import OpenPage, Room
+from tests.browser.desk import begin_with_details, button, text
 from tests.browser.held import PAUSED, Held, on_room
 
 EVENT = "() => Number(/event (\\d+)/.exec(document.querySelector('.caption-source').textContent)?.[1])"
@@ -15,7 +16,11 @@ EVENT = "() => Number(/event (\\d+)/.exec(document.querySelector('.caption-sourc
 
 @pytest.fixture
 def taught(open_page: OpenPage, make_room: Callable[..., Room]) -> Held:
-    return on_room(open_page, make_room())
+    """The lead steps through events, which the desk shows with *Details*."""
+    held = on_room(open_page, make_room())
+    begin_with_details(held)
+    held.lead.evaluate("document.activeElement.blur()")  # the menu's button would take the keys
+    return held
 
 
 def play_and_pause(lead: Page) -> None:
@@ -30,27 +35,25 @@ def test_students_follow_wander_off_and_come_back_with_one_key(taught: Held) -> 
     lead, ada = taught.lead, taught.phone("Ada")
     lead.keyboard.press("e")
     lead.wait_for_function(f"() => ({EVENT})() > 2")
-    ada.keyboard.press("e")  # other words for the same moment
-    expect(ada.locator(".caption-level")).to_have_text("The situation")
-    expect(ada.get_by_text("Following the teacher")).to_be_visible()
+    expect(ada.get_by_text(text("class.follow.yes"))).to_be_visible()
     lead.keyboard.press("g")  # the pace of a story belongs to who is alone
-    expect(lead.get_by_text("The class or the lesson sets the pace")).to_be_visible()
+    expect(lead.get_by_text(text("story.why.led"))).to_be_visible()
     play_and_pause(lead)
     lead.keyboard.press("ArrowLeft")
     lead.keyboard.press("ArrowLeft")
     taught.together(lead, ada)
-    ada.get_by_role("button", name="Try it yourself").click()
-    expect(ada.get_by_text("Exploring on your own")).to_be_visible()
+    button(ada, "class.plan.explore").click()
+    expect(ada.get_by_text(text("class.follow.no"))).to_be_visible()
     ada.wait_for_selector('.role:has-text("your own copy")', state="attached")
     expect(lead.get_by_text("0 of 1 are following")).to_be_visible()
     ada.keyboard.press("b")
-    expect(ada.get_by_text("Following the teacher")).to_be_visible()
+    expect(ada.get_by_text(text("class.follow.yes"))).to_be_visible()
     event = taught.together(lead, ada)
-    ada.get_by_role("button", name="Try it yourself").click()
+    button(ada, "class.plan.explore").click()
     ada.wait_for_selector('.role:has-text("your own copy")', state="attached")
     expect(lead.get_by_text("0 of 1 are following")).to_be_visible()
-    lead.get_by_role("button", name="Bring everyone back").click()
-    expect(ada.get_by_text("Following the teacher")).to_be_visible()
+    button(lead, "class.back").click()
+    expect(ada.get_by_text(text("class.follow.yes"))).to_be_visible()
     tablet = lead.context.new_page()  # another page of the lead's goes where the class is, and may lead it
     tablet.goto(lead.url)
     tablet.wait_for_selector(".ready .node")
@@ -95,6 +98,6 @@ def test_a_step_is_told_before_it_is_drawn_and_leaves_the_rest_of_the_page_alone
     told = lead.evaluate(TOLD_AT_ONCE)
     assert told == [taught.together(lead, ada, before=before)]
     assert told[0] < before
+    lead.wait_for_function(f"() => ({EVENT})() === {told[0]}")
     for page in (lead, ada):
-        page.wait_for_function(f"() => ({EVENT})() === {told[0]}")
         assert page.evaluate("redrawn") == []

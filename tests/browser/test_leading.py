@@ -6,6 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import PHONE, PROJECTOR, OpenPage
+from tests.browser.desk import button, main_button, text, unfold
 from tests.browser.held import on_lesson
 from tests.browser.pages import barriers
 from tests.serving import Served
@@ -16,9 +17,10 @@ def test_the_wall_shows_how_to_join_and_a_phone_goes_on_where_the_laptop_fails(o
     lead = open_page("/join", ready=False, motion="reduce")
     lead.locator("#choose summary").click()
     lead.get_by_role("button", name="Raft: electing a leader").click()
-    lead.get_by_role("button", name="QR code for my phone").click()
-    expect(lead.get_by_role("img", name="QR code with the private link")).to_be_visible()
-    link = lead.get_by_label("Copy the link").input_value()
+    unfold(lead, ".k-lobby-more")
+    button(lead, "class.link.phone").click()
+    expect(lead.get_by_role("img", name=text("class.link.qr"))).to_be_visible()
+    link = lead.get_by_label(text("class.link.copy")).input_value()
     id = lead.url.split("/")[4]
     wall = open_page(f"/class/{id}/projector", PROJECTOR, motion="reduce")
     expect(wall.locator(".k-lobby .k-code")).to_be_visible()
@@ -26,17 +28,19 @@ def test_the_wall_shows_how_to_join_and_a_phone_goes_on_where_the_laptop_fails(o
     ada.locator("#name").fill("Ada")
     ada.locator("#enter:enabled").click()
     lead.locator(".k-held summary").click()
-    lead.get_by_role("button", name="Show these names").click()
+    button(lead, "class.release.names").click()
     expect(wall.locator(".k-arrived li")).to_have_text("Ada")
     assert not barriers(wall)
 
-    phone = open_page(link[link.index("/class/") :], PHONE, motion="reduce")
+    phone = open_page(link[link.index("/class/") :], PHONE, ready=False, motion="reduce")
+    main_button(phone).wait_for()
     lead.close()
-    phone.locator(".k-next").get_by_role("button", name="Begin").click()
+    phone.locator(".k-next").get_by_role("button", name=text("class.begin")).click()
     expect(phone.locator("#k-lesson")).to_contain_text("of 9")
     expect(wall.locator(".k-lobby")).to_have_count(0)
     expect(wall.locator(".k-join .k-code")).to_be_visible()
-    phone.get_by_role("button", name="Show as a grid").click()
+    unfold(phone, ".k-roster")
+    button(phone, "class.grid.open").click()
     expect(phone.locator(".k-grid tbody th")).to_contain_text("Ada")
     assert not barriers(phone)
 

@@ -5,6 +5,7 @@ from playwright.sync_api import expect
 
 from app.teach.classes.events import LEAD, Ask, Present
 from app.texts import full_catalogue
+from tests.browser.desk import unfold
 from tests.browser.held import CRASHED, on_plan
 from tests.browser.pages import barriers
 from tests.browser.test_evening import editor_of, go_to_screen
@@ -24,6 +25,7 @@ def test_a_lecture_is_previewed_changes_its_room_and_goes_on_next_week(open_page
     held = on_plan(open_page, served, RAFT, COMMIT)
     lead, wall = held.lead, held.projector(script=COUNTING_LOCKS)
     click(wall, "class.full-screen")
+    unfold(lead, ".k-lobby-more")
     go_to_screen(lead, "0/heartbeats/0")
     expect(lead.locator("#k-lesson")).to_contain_text("Step 2")
     coming = lead.locator(".k-preview .sb-words").inner_text()
@@ -44,6 +46,7 @@ def test_a_lecture_is_previewed_changes_its_room_and_goes_on_next_week(open_page
     wall.wait_for_function("() => locks === 0")
     click(lead, "class.rest.open")
     expect(lead.locator(".k-unfinished")).to_have_count(0)
+    unfold(lead, ".k-lobby-more")
     click(lead, "class.storyboard")
     expect(lead.locator(".fs-card")).to_have_count(1)
 
@@ -76,6 +79,7 @@ def test_the_editor_changes_its_plan_and_prints_what_is_left(open_page, served):
 def test_a_class_builds_paxos_by_its_votes(open_page, served):
     held = on_plan(open_page, served, {"kind": "build", "minutes": 20})
     lead, ada = held.lead, held.phone("Ada")
+    unfold(lead, ".k-lobby-more")
     click(lead, "class.storyboard")
     click(lead.locator('[data-screen$="/vote"]'), "storyboard.jump")
     ada.locator(".k-way").last.click()

@@ -40,6 +40,14 @@ def confirm(page):
     confirmation(page).click()
 
 
+def unfold_omissions(page):
+    """Beside a confirmed board's answer, what was not recognised is folded."""
+    folded = page.locator("#own-outcome .pr-unread")
+    if folded.get_attribute("open") is None:
+        folded.locator("summary").click()
+    return folded.locator("ul")
+
+
 def editor(open_page, kind, text):
     page = open_page(f"/practice/{kind}#own={text}", PHONE, ready=False)
     page.wait_for_selector("#own-board input")
@@ -97,7 +105,7 @@ def test_an_edit_does_not_stand_for_a_confirmation(open_page):
     expect(page.locator("#own-answer")).to_be_hidden()
     confirm(page)
     expect(page.locator("#own-status b")).to_have_text("Answer: S1, S2")
-    expect(page.locator("#own-outcome q")).to_have_text("Think of <b> tags.")
+    expect(unfold_omissions(page)).to_have_text("Think of <b> tags.")
     entry.fill("1")
     expect(page.locator("#own-status b")).to_have_text("Answer: S1, S2, S3")
     page.locator("#own-text").fill("S1: 1 2\nS2: 1\nS3: 1\nThink of <i> tags.\nWho wins?")
@@ -274,7 +282,7 @@ def test_any_text_that_is_left_over_waits_for_a_confirmation(open_page):
     expect(page.locator("#own-status b")).to_have_text("Answer: S1, S2, S3")
     expect(page.locator("#own-status")).to_be_in_viewport()
     expect(page.locator("#own-outcome")).to_be_focused()
-    expect(page.locator("#own-outcome q")).to_have_text("Shorter logs are preferred.")
+    expect(unfold_omissions(page)).to_have_text("Shorter logs are preferred.")
     page.locator("#own-text").fill("raft logs\nS1: 1 2\nS2: 1 2\nS3: 1\nWho wins?")
     expect(page.locator("#own-status")).to_have_text("Answer: S1, S2")
     expect(page.locator(".pr-unread")).to_have_count(0)
@@ -390,7 +398,7 @@ def test_a_reply_that_leaves_a_fact_out_is_confirmed_where_its_board_is_seen(ope
         expect(page.get_by_role("button", name="Copy instructions")).to_have_count(0)
         confirm(page)
         expect(page.locator("#own-status b")).to_have_text(answer)
-        expect(page.locator("#own-outcome .pr-unread")).to_contain_text(omitted)
+        expect(unfold_omissions(page)).to_contain_text(omitted)
 
 
 @pytest.mark.slow

@@ -9,6 +9,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import PHONE, PROJECTOR, WIDE, OpenPage
+from tests.browser.desk import button, end_class, text, unfold
 from tests.browser.pages import check_looks
 from tests.browser.test_evening import choose_part
 from tests.serving import Served
@@ -49,11 +50,11 @@ def test_a_short_plan_from_its_editor_to_the_last_part(open_page: OpenPage, serv
     key = served.http.post("/api/plans", json={"plan": PLAN}).json()["key"]
     lead = open_page(f"/plan#{key}")
     first = lead.locator(".pl-two option:checked").first
-    expect(first).to_contain_text("2 · c1 asks to move 1000")
-    choose_part(lead, 2).get_by_label("What to ask about").fill("What is <b>unclear</b>?")
-    expect(lead.get_by_text("Saved.", exact=True)).to_be_visible()
+    expect(first).to_contain_text("2 · c1 asks to move 1000", use_inner_text=False)  # an option has no box
+    choose_part(lead, 2).get_by_label(text("plan.voices.text")).fill("What is <b>unclear</b>?")
+    expect(lead.get_by_text(text("plan.saved"), exact=True)).to_be_visible()
     check_looks(lead, (PHONE, "dark"), (WIDE, ""))
-    lead.get_by_role("button", name="Teach it now").click()
+    button(lead, "plans.teach").click()
     lead.locator(".k-top").wait_for()
     id = lead.url.split("/")[4]
     wall = open_page(f"/class/{id}/projector", PROJECTOR)
@@ -68,33 +69,33 @@ def test_a_short_plan_from_its_editor_to_the_last_part(open_page: OpenPage, serv
     lead.keyboard.press("PageDown")
     expect(lead.locator("#k-lesson")).to_have_text("Step 1 of 1")
     lead.set_viewport_size({"width": PHONE[0], "height": PHONE[1]})  # a phone has no keys
-    lead.locator('[data-action="page.tools"]').click()  # they were open in the wide window
-    lead.locator(".k-next").get_by_role("button", name="Next part").click()
+    lead.locator(".k-next").get_by_role("button", name=text("class.plan.next")).click()
     lead.set_viewport_size({"width": WIDE[0], "height": WIDE[1]})
     ada.get_by_role("button", name="All").click()
     ming.get_by_role("button", name="谁都不行").click()
-    expect(wall.get_by_text("2 of 2 answered")).to_be_visible()
+    expect(wall.get_by_text(text("class.question.count", count=2, of=2))).to_be_visible()
 
     # A second vote never looks answered before it is.
-    lead.get_by_role("button", name="Second vote").click()
+    button(lead, "class.ask.again").click()
     expect(ada.get_by_text("Your first answer was “All”")).to_be_visible()
     expect(ada.locator('.k-way[aria-pressed="true"]')).to_have_count(0)
-    expect(lead.get_by_text("0 of 2 answered")).to_be_visible()
+    expect(lead.get_by_text(text("class.question.count", count=0, of=2))).to_be_visible()
     lead.keyboard.press("x")
     expect(lead.get_by_text("Nobody has answered yet.").first).to_be_visible()
     lead.keyboard.press("x")
     expect(wall.locator(".k-results .right")).to_contain_text("Nobody")
 
     # Who explores is one tap away, and on the wall without a name.
-    ada.get_by_role("button", name="Try it yourself").click()
+    button(ada, "class.plan.explore").click()
     ada.wait_for_selector('.role:has-text("your own copy")', state="attached")
-    lead.get_by_role("button", name="View Ada’s cluster").click()
-    lead.get_by_role("button", name="Show it on the wall").click()
+    unfold(lead, ".k-roster")
+    button(lead, "class.watch.of", name="Ada").click()
+    button(lead, "class.watch.wall").click()
     ada.locator('[data-node="n1"]').dblclick()
     for page in (lead, wall):
         page.wait_for_selector('[data-node="n1"].crashed')
     expect(wall.locator("body")).not_to_contain_text("Ada")
-    lead.get_by_role("button", name="Back to the class").click()
+    button(lead, "class.return").click()
     wall.wait_for_selector('[data-node="n1"]:not(.crashed)', state="hidden")  # this question has no picture
     expect(wall.locator('[data-node="n1"].crashed')).to_have_count(0)
 
@@ -104,7 +105,7 @@ def test_a_short_plan_from_its_editor_to_the_last_part(open_page: OpenPage, serv
     ming.get_by_role("button", name="提问").click()
     ming.locator("textarea").fill("为什么？")
     ming.get_by_role("button", name="发送").click()
-    lead.get_by_role("button", name="Show to all").click()
+    button(lead, "class.release").click()
     ada.get_by_role("button", name="I want to know that, too: 0").click()
     expect(wall.locator(".k-voices li")).to_contain_text("1")
     assert wall.locator(".k-voices li").evaluate(ONE_NUMBER), "beside a long question, too"
@@ -114,8 +115,7 @@ def test_a_short_plan_from_its_editor_to_the_last_part(open_page: OpenPage, serv
     for page in (lead, wall, ada, ming):
         expect(page.locator('[data-node="n5"]')).to_have_count(1)
     expect(lead.get_by_role("heading", name="Part 4 of 4")).to_be_visible()
-    lead.get_by_role("button", name="End the class").click()
-    lead.get_by_role("button", name="Yes", exact=True).click()
-    expect(ada.locator(".k-mine")).to_contain_text("Your answer: All")
+    end_class(lead)
+    expect(ada.locator(".k-mine")).to_contain_text(text("class.question.yours", value="All"))
     expect(ada.locator(".k-home")).to_contain_text("Raft: electing a leader")
     check_looks(ada, (PHONE, ""))

@@ -3,7 +3,8 @@
 import pytest
 from playwright.sync_api import expect
 
-from app.texts import full_catalogue
+from tests.browser.desk import button, main_button, reveal_unanswered, text
+from tests.browser.held import CONTEXT
 from tests.browser.sizes import LAPTOP, viewport
 from tests.released.stored import CLASSES, serving_classes
 
@@ -33,7 +34,7 @@ def test_a_lesson_goes_on_from_its_step(lead):
     expect(lead.locator(".k-caption:visible")).to_contain_text("n3")
     lead.keyboard.press("PageDown")
     expect(lead.locator(".k-caption:visible")).to_have_count(0)  # the vote's explanation takes its place
-    expect(lead.locator(".k-next .primary")).to_have_text(full_catalogue("en")["class.next"])
+    expect(main_button(lead)).to_have_text(text("class.next"))
     lead.keyboard.press("PageDown")
     expect(lead.locator("#k-lesson")).to_contain_text("2")
 
@@ -43,6 +44,8 @@ def test_an_open_question_is_revealed(lead, name, right):
     question = CLASSES[name]["view"]["question"]
     expect(lead.locator(".k-question")).to_have_text(question["text"])
     lead.keyboard.press("PageDown")
+    expect(lead.locator(".k-asked > .k-results")).to_be_visible()
+    lead.evaluate(f"{CONTEXT}.story.changeSpeed('read')")  # a lesson marks the answer after its run
     expect(lead.locator(".k-results .right").first).to_contain_text(question["choices"][right])
 
 
@@ -59,16 +62,17 @@ def test_a_scenario_goes_on_to_its_end_and_then_to_the_next_part(lead):
     for words in ("n1 is the leader", "n1 has y = 8", "The client repeated"):
         expect(lead.locator(".k-caption:visible")).to_contain_text(words)
         lead.keyboard.press("PageDown")
-    expect(lead.locator(".board-cell.solid", has_text="y=8")).to_have_count(5)
+    committed = lead.locator('.cell:is([data-look="solid"], [data-look="pale"])')
+    expect(committed.filter(has_text="y=8")).to_have_count(5)
     expect(lead.locator(".node.leads:not(.crashed)")).to_have_attribute("data-node", "n2")
-    lead.get_by_role("button", name="Next part").first.click()
+    button(lead, "class.plan.next").click()
     expect(lead.get_by_role("heading", name="The end").first).to_be_visible()
 
 
 @pytest.mark.parametrize("name", ["own-lesson"])
 def test_an_uploaded_lesson_goes_on_from_its_question(lead):
     expect(lead.locator(".k-question")).to_have_text("Who will lead?")
-    lead.get_by_role("button", name="Reveal and play the run").click()
+    reveal_unanswered(lead)
     expect(lead.locator(".k-caption:visible")).to_contain_text("sends RequestVote")
 
 
@@ -91,7 +95,7 @@ def test_an_experiment_goes_on_to_its_answer(lead, name, answer):
     for _ in range(MAX_PRESSES):
         if right.count():
             break
-        lead.locator(".k-next .primary").click()
+        main_button(lead).click()
         lead.wait_for_timeout(500)
     expect(right).to_contain_text(answer)
     expect(wall.locator(".node.crashed")).to_have_attribute("data-node", "n3")
@@ -101,7 +105,7 @@ def test_an_experiment_goes_on_to_its_answer(lead, name, answer):
 def test_a_class_at_its_other_ending_goes_on_to_the_next_part(lead):
     expect(lead.locator(".node.crashed")).to_have_attribute("data-node", "n3")
     expect(lead.locator(".node.leads:not(.crashed)")).to_have_attribute("data-node", "n5")
-    expect(lead.locator(".k-next .primary")).to_have_text("Next part")
+    expect(main_button(lead)).to_have_text(text("class.plan.next"))
     lead.keyboard.press("PageDown")
     expect(lead.locator(".node.crashed")).to_have_count(0)
     expect(lead.get_by_text("The end").locator("visible=true").first).to_be_visible()

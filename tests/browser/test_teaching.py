@@ -238,7 +238,7 @@ def test_earlier_classes_and_plans_join_the_link_with_one_press(open_page: OpenP
     page.context.clear_cookies()  # up to 1.2.0, a plan brought none
     page.get_by_role("link", name="Teach", exact=True).click()
     press(page.locator("#single"), "Agreeing: Raft and Paxos")
-    page.locator(".k-link").wait_for()
+    page.locator(".k-desk-lobby").wait_for()
     page.goto(f"{served.address}/teach")
     expect(page.locator("#loose")).to_contain_text("2 of the classes and plans")
     press(page, "Get one link for all devices")

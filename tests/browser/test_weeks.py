@@ -170,7 +170,9 @@ def test_two_rosters_with_different_identifiers_go_to_moodle(open_page: OpenPage
     ]
     page.locator("#roster textarea").fill("\n".join(rows))
     press(page, "Preview")
-    expect(page.locator("#roster option:checked")).to_have_text(["Name", "Username", "Number"])
+    chosen = page.locator("#roster option:checked")  # an option has no box, though its list shows it
+    expect(chosen).to_have_text(["Name", "Username", "Number"], use_inner_text=False)
+    expect(page.locator("#roster select:visible")).to_have_count(3)
     expect(page.locator("#roster tbody tr").first).to_contain_text("No number, unlike the others")
     press(page, "Import")
     expect(page.locator("#roster")).to_contain_text("4 students were added")
