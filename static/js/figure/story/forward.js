@@ -11,7 +11,7 @@ import {button, hide, set} from '../../core/dom.js';
 /** What the row of controls adds. @typedef {{atRest?: Offer, followUp?: Offer}} RowOffers */
 
 /** A press this soon after the button has changed its meaning was meant for the old one. */
-const SETTLING_MS = 500;
+export const SETTLING_MS = 500;
 /** What comes after a story replaces its result on screen, so a run of quick presses on *Next* must not reach it. */
 const QUICK_PRESS_MS = 900;
 const NEXT = 'story.go';

@@ -23,6 +23,7 @@ import {planCard} from './leadagenda.js';
 import {leadLines} from './leadspeech.js';
 import {connectTabs, placeLargeButtons, tellClaims} from './live-cluster.js';
 import {pendingTrial} from './marks-question.js';
+import {MainButton} from './main-button.js';
 import {moderationButton} from './moderation.js';
 import {slowdown, workingNote} from './moretime.js';
 import {answerCount, explanation, questionText, results} from './question.js';
@@ -55,6 +56,7 @@ export class LeadView {
       () => desk.ctx.actions.notice(desk.ctx.i18n.t('class.clicker.dropped')),
     );
     this.addToPlan = new AddToPlan(this);
+    this.mainButton = new MainButton(this);
     this.remote = new DeskClicker(desk);
     /** One for each room. @type {Predicting|null} */ this.predicting = null;
     /** Once a lecture has ended. @type {Rest|null} */ this.rest = null;
@@ -290,17 +292,12 @@ export class LeadView {
 
   /** A clicker's two keys as buttons. The second says what it does. */
   clicker() {
-    const {nextLabel: label} = this;
     const {everybody, screen} = this.desk.model;
     const back =
       screen.kind === 'lobby' && !everybody.detour
         ? nothing
         : this.button('class.clicker.back', () => this.press('back'));
-    const words = this.predicting?.wordsFor(label) ?? label;
-    const next = label
-      ? this.button(words, () => this.press('next'), 'primary', label === 'class.story.coming')
-      : html`<span class="k-no-next"></span>`; // or Back would grow under the finger
-    return html`<div class="k-next">${back}${next}</div>`;
+    return html`<div class="k-next">${back}${this.mainButton.template()}</div>`;
   }
 
   noPrediction() {
