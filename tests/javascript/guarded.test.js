@@ -70,3 +70,41 @@ test('what a lens leaves out comes from the base', () => {
   assert.deepEqual(lens.invitations, {...base.invitations, calm: [cut]});
   assert.deepEqual(errors, []);
 });
+
+const CELL = {key: 'turn', text: '3', look: 'solid'};
+const withShelf = shelf => guard(() => ({shelves: () => ({servers: {n1: shelf}})}));
+
+for (const [shelf, sentence] of [
+  [{role: 'backup', cells: []}, 'n1.role must be a list, but is "backup"'],
+  [{role: ['backup'], cells: []}, 'n1.role[0].text must be a string'],
+  [{role: [], cels: []}, 'n1.cells must be a list'],
+  [{role: [], cells: [CELL, {...CELL, text: 3}]}, 'n1.cells[1].text must be a string, but is 3'],
+  [{role: [], cells: [{...CELL, look: 'soild'}]}, 'n1.cells[0].look must be one of solid,'],
+  [{role: [], cells: [{...CELL, tone: 'green'}]}, 'n1.cells[0].tone must be one of ink,'],
+])
+  test(`a wrong shelf is named: ${sentence}`, () => {
+    const [lens, errors] = withShelf(shelf);
+    lens.shelves();
+    assert.ok(errors.join().includes(sentence), errors.join());
+    assert.equal(lens.shelves, undefined);
+  });
+
+test('a message carries a whole cell, or nothing', () => {
+  const errorsOf = cargo => {
+    const [lens, errors] = guard(() => ({cargo: () => cargo}));
+    lens.cargo();
+    return errors.length;
+  };
+  assert.deepEqual([{cell: CELL}, null, {cell: 'turn'}].map(errorsOf), [0, 0, 1]);
+});
+
+test('the board of a lens with shelves has their cells', () => {
+  const [lens] = withShelf({role: [], cells: [{...CELL, label: 'last turn'}]});
+  const {columns, rows} = lens.board({lens, members: ['n1']});
+  assert.deepEqual([columns, rows[0].cells.turn.text], [[{key: 'turn', title: 'last turn'}], '3']);
+});
+
+test('a lens that says nothing about its nodes shows their fields, as without a lens', () => {
+  assert.deepEqual(guard(it => it)[0].lines(STATE), [{label: 'turn', value: '3'}]);
+  assert.deepEqual(guard(it => ({...it, centre: () => 'own'}))[0].lines(STATE), []);
+});

@@ -126,3 +126,10 @@ test('a long value keeps its beginning and its end', () => {
   assert.match(short, /^co.*….*56$/);
   assert.ok(widthOf(short, 16) <= 60);
 });
+
+test('lined up, a cell stands in the column of its key, although its shelf lacks another', () => {
+  const shot = shotOf(3, {picture: 'lined'});
+  shot.servers[0].shelf.cells.splice(1, 1);
+  const {n1, n2} = layOut(shot, ...ROOMS.laptop).seats;
+  assert.deepEqual([n1.cells[4].x, n1.cells[6].x], [n2.cells[4].x, n2.cells[6].x]);
+});

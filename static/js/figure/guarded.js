@@ -1,6 +1,7 @@
 /** Wraps a lens so that an error in it costs its own look, and not the page. */
 
 import * as shipped from '../lenses/invitations.js';
+import {cargoFault, shelvesFault} from './shelf-faults.js';
 import {plainLens} from './unlensed.js';
 
 /** @typedef {import('../types.js').Lens} Lens */
@@ -9,7 +10,17 @@ import {plainLens} from './unlensed.js';
 const SHIPPED = new Set(Object.values(shipped));
 /** Questions whose answers the views use without checking them. */
 const LISTS = ['lines', 'signs', 'marks', 'operations'],
-  OBJECTS = ['message', 'messageParams', 'cell', 'fields', 'board', 'shelves'];
+  OBJECTS = ['message', 'messageParams', 'cell', 'fields', 'board'];
+/** A lens that answers none of these says nothing about what its nodes hold. */
+const HOLDINGS = /** @type {const} */ (['board', 'shelves', 'lines', 'centre', 'holding', 'apples', 'entries']);
+
+/** What is wrong with an answer, or undefined. @param {string} name of the question @param {unknown} result */
+function faultOf(name, result) {
+  if (name === 'shelves') return shelvesFault(result);
+  if (name === 'cargo') return cargoFault(result);
+  const isValid = LISTS.includes(name) ? Array.isArray(result) : !OBJECTS.includes(name) || isObject(result);
+  return isValid ? undefined : `${name}() returned ${JSON.stringify(result)}`;
+}
 
 /**
  * The lens that `make` returns, until it first throws. From then on the same object is the standard lens, because views
@@ -32,14 +43,14 @@ export function guarded(make, base, report) {
 
   /** @param {string} name @param {Function} answer @param {Function} [otherwise] */
   function guard(name, answer, otherwise = (/** @type {any[]} */ ...args) => standard[name]?.(...args)) {
-    const isValid = LISTS.includes(name) ? Array.isArray : OBJECTS.includes(name) ? isObject : () => true;
     /** @this {Lens} @param {any[]} args */
     return function (...args) {
       try {
         if (!standard) {
           const result = answer.apply(this, args);
-          if (isValid(result)) return result;
-          throw new TypeError(`${name}() returned ${JSON.stringify(result)}`);
+          const fault = faultOf(name, result);
+          if (!fault) return result;
+          throw new TypeError(fault);
         }
       } catch (error) {
         fail(error);
@@ -61,7 +72,9 @@ export function guarded(make, base, report) {
     if (typeof make !== 'function') throw new TypeError('the default export is not a function');
     const own = make(base);
     if (!isObject(own)) throw new TypeError(`the default export returned ${own}`);
-    for (const [name, answer] of Object.entries({...base, ...own})) {
+    const showsFields = HOLDINGS.every(name => !(name in own) || own[name] === base[name]);
+    const fields = showsFields && {lines: plainLens(base).lines};
+    for (const [name, answer] of Object.entries({...base, ...own, ...fields})) {
       if (typeof answer === 'function') lens[name] = guard(name, answer);
       else if (typeof (/** @type {any} */ (base)[name]) === 'function')
         throw new TypeError(`${name} is not a function`);

@@ -122,7 +122,9 @@ function plainShelves(lens, moment, plot) {
   const {view, time, i18n, trace, members} = moment;
   const whole = lens.hasLogShelves ? undefined : lens.shelves?.(new Moment(view, lens, time, i18n, trace), plot);
   const shelfOf = (/** @type {string} */ id) =>
-    whole ? stateShelf(whole.servers[id], view.nodes[id].status === 'crashed') : valueShelf(moment, id);
+    whole
+      ? stateShelf(whole.servers[id] ?? {cells: [], role: []}, view.nodes[id].status === 'crashed')
+      : valueShelf(moment, id);
   return {servers: Object.fromEntries(members.map(id => [id, shelfOf(id)])), hasLabels: false, waits: whole?.waits};
 }
 

@@ -16,6 +16,10 @@ const LEAST_ROLE_EM = 7.5;
 /** The cells that a row can show. @param {Shelf} shelf */
 export const wholeCells = ({log, cells}) => log ?? cells;
 
+/** The first server with the most cells. Its row gives the columns. @param {Pick<Shot, 'servers'>} shot */
+export const fullest = ({servers}) =>
+  servers.reduce((most, it) => (wholeCells(it.shelf).length > wholeCells(most.shelf).length ? it : most));
+
 /** The positions of the whole logs that fit, as a range. It ends with the newest, unless that hides the first cell of the shelves.
  * @param {Shelf} shelf @param {number} room @param {Sizes} sizes */
 function visibleRange(shelf, room, sizes) {
@@ -30,7 +34,7 @@ function visibleRange(shelf, room, sizes) {
  * @param {Shot} shot @param {number} width @param {Sizes} sizes @param {boolean} isPhone
  * @param {boolean} hasRolesBeside whether room is kept at the end of the rows */
 function columnsOf({servers}, width, sizes, isPhone, hasRolesBeside) {
-  const [{shelf}] = servers;
+  const {shelf} = fullest({servers});
   const least = isPhone ? 2.9 * sizes.disc : 0.27 * width;
   const roles = hasRolesBeside ? (isPhone ? 1 : 1.3) * LEAST_ROLE_EM * sizes.roleType : 0;
   const room = width - least - roles - 5 * sizes.gap;
@@ -61,14 +65,18 @@ export function rowsLayout(shot, ordered, width, height) {
   const {range, indent, left, shelfWidth} = columnsOf(shot, width, sizes, isPhone, !isPhone || !hasLineBetween);
   const r = Math.min(0.84 * sizes.disc, (hasLineBetween ? 0.32 : 0.38) * pitch);
   const x = left - r - 0.55 * sizes.disc;
-  const hasOwnLabels = shot.shelves.hasLabels && ordered[0].shelf.cells.length === 1;
+  const hasOwnLabels = shot.shelves.hasLabels && fullest(shot).shelf.cells.length === 1;
   const label = hasOwnLabels && pitch > 1.15 * (sizes.cellHeight + labelHeight(sizes)) ? labelHeight(sizes) : 0;
+
+  const columns = wholeCells(fullest(shot).shelf);
 
   /** @param {Server} server @param {number} y @returns {Seat} */
   function seatOf(server, y) {
     const shelf = boxAround({x: left + shelfWidth / 2, y}, shelfWidth, sizes.cellHeight + label);
     const card = {...grown(shelf, Math.min(sizes.gap, (pitch - sizes.cellHeight - label) / 4)), left: x};
-    const cells = placeCells(wholeCells(server.shelf).slice(range.from, range.to), shelf, indent, sizes);
+    const own = wholeCells(server.shelf);
+    const fitsColumns = own.length < columns.length && own.every(cell => columns.some(({key}) => key === cell.key));
+    const cells = placeCells((fitsColumns ? columns : own).slice(range.from, range.to), shelf, indent, sizes);
     const beside = card.right + 3 * sizes.gap;
     /** @type {Seat['role']} */ const role =
       width - beside >= LEAST_ROLE_EM * sizes.roleType

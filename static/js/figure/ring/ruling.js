@@ -1,7 +1,7 @@
 /** What the rows have in common when they are lined up: the columns' titles, and the line after what is committed. */
 
 import {stroke} from './marks.js';
-import {wholeCells} from './rows.js';
+import {fullest, wholeCells} from './rows.js';
 import {BOLD, fitted, LINE_EM, REGULAR, textShape, widthOf} from './text.js';
 
 /** @import {Shape} from '../board/shapes.js' */
@@ -10,9 +10,13 @@ import {BOLD, fitted, LINE_EM, REGULAR, textShape, widthOf} from './text.js';
 
 /** A column has the title that the lens gives it, or else the label on which its cells agree. @param {Shot} shot @param {number} i */
 function titleOf({servers, shelves}, i) {
-  if (servers[0].shelf.log && shelves.columns?.[i]) return shelves.columns[i];
-  const labels = new Set(servers.flatMap(({shelf}) => wholeCells(shelf)[i]?.label ?? []));
-  return labels.size === 1 && servers[0].shelf.cells.length > 1 ? [...labels][0] : '';
+  const {shelf: columns} = fullest({servers});
+  if (columns.log && shelves.columns?.[i]) return shelves.columns[i];
+  const {key} = wholeCells(columns)[i];
+  const cellOf = (/** @type {Shot['servers'][0]} */ {shelf}) =>
+    shelf.cells.length < columns.cells.length ? shelf.cells.find(it => it.key === key) : wholeCells(shelf)[i];
+  const labels = new Set(servers.flatMap(server => cellOf(server)?.label ?? []));
+  return labels.size === 1 && columns.cells.length > 1 ? [...labels][0] : '';
 }
 
 /** @param {Shot} shot @param {Layout} layout @returns {Label[]} */
@@ -20,8 +24,9 @@ export function titleLabels(shot, {seats, sizes}) {
   const [first] = Object.values(seats);
   const height = LINE_EM * sizes.labelType;
   const y = Math.min(first.card.top, first.role.y < first.y ? first.role.y - height / 2 : Infinity) - height / 2 - 1;
-  return wholeCells(shot.servers[0].shelf).flatMap(({key}, i) => {
-    const [title, place] = [titleOf(shot, i), seats[shot.servers[0].id].cells[key]];
+  const {id, shelf} = fullest(shot);
+  return wholeCells(shelf).flatMap(({key}, i) => {
+    const [title, place] = [titleOf(shot, i), seats[id].cells[key]];
     if (!title || !place) return [];
     const {words, size, width} = fitted(title, place.width + sizes.gap, {
       size: sizes.labelType,

@@ -12,8 +12,24 @@ import {logsBoard} from './logs.js';
 /** The fields of a state that has terms. Without one, an entry's era is only its colour. */
 const TERMS = ['currentTerm', 'term'];
 
-/** Its logs, if it keeps any and they are not drawn as a tree; else a table of its state. @param {Moment} moment @returns {Board} */
+/** How a shelf's cell looks on the board. @type {Record<string, BoardCell['look']>} */
+const LOOKS = {solid: 'solid', pale: 'solid', dashed: 'dashed', outline: 'hollow', bare: 'none'};
+
+/** A table with one column for each key of the shelves' cells. @param {Moment} moment @returns {Board} */
+function boardOfShelves(moment) {
+  const {servers = {}} = moment.lens.shelves?.(moment, {named: {}, opening: null, ending: null, told: []}) ?? {};
+  const cellsOf = (/** @type {string} */ id) => servers[id]?.cells ?? [];
+  const titles = new Map(moment.members.flatMap(cellsOf).map(({key, label}) => [key, label ?? key]));
+  const rows = moment.members.map(id => {
+    const held = cellsOf(id).filter(({look}) => look !== 'empty');
+    return {id, cells: Object.fromEntries(held.map(({key, text, look}) => [key, {text, look: LOOKS[look]}]))};
+  });
+  return {kind: 'state', columns: [...titles].map(([key, title]) => ({key, title})), rows};
+}
+
+/** The cells of its shelves, if it has any; else its logs, if it keeps any and they are not drawn as a tree; else a table of its state. @param {Moment} moment @returns {Board} */
 export function plainBoard(moment) {
+  if (moment.lens.shelves) return boardOfShelves(moment);
   const facts = moment.members.map(id => factsOf(moment, id));
   const {lens} = moment;
   if (!lens.tree && moment.members.some(id => lens.entries(moment.state(id))?.length)) {
