@@ -177,18 +177,16 @@ export class Menu {
   /** What should stay seen, in the stage's own coordinates; names and logs matter less than nodes and the caption. */
   areasToKeepFree() {
     const {left, top} = this.root.getBoundingClientRect();
-    return [...this.root.querySelectorAll('.node .body, .client .body, .label, .shelf-card, .caption-words')].map(
-      el => {
-        const box = el.getBoundingClientRect();
-        return {
-          left: box.left - left,
-          right: box.right - left,
-          top: box.top - top,
-          bottom: box.bottom - top,
-          weight: el.matches('.label, .shelf-card') ? 1 : 20,
-        };
-      },
-    );
+    return [...this.root.querySelectorAll(`${KEPT_FREE}, ${LESS_IMPORTANT}`)].map(el => {
+      const box = el.getBoundingClientRect();
+      return {
+        left: box.left - left,
+        right: box.right - left,
+        top: box.top - top,
+        bottom: box.bottom - top,
+        weight: el.matches(LESS_IMPORTANT) ? 1 : 20,
+      };
+    });
   }
 
   /** @param {KeyboardEvent} e */
@@ -236,6 +234,10 @@ function focusItem(item) {
 }
 
 /** @typedef {{left: number, right: number, top: number, bottom: number}} Box */
+
+/** What a menu avoids, in the ring and in *Details*. */
+const KEPT_FREE = '.node .body, .client .body, .ring-picture .client, .caption-words';
+const LESS_IMPORTANT = '.label, [data-label], .shelf-card';
 
 /** A pixel between a menu and what was clicked weighs as much as so many that it covers. */
 const FAR = 300;
