@@ -38,10 +38,23 @@ def enter(page: Page, *keys: str) -> Locator:
     return page.locator(".board-text :focus")
 
 
-def test_a_cell_is_read_outlined_and_acted_on(open_page: OpenPage, served: Served) -> None:
+def test_a_cell_is_read_and_acted_on(open_page: OpenPage, served: Served) -> None:
+    """The ring has no board, so the table itself is shown."""
     page = open_page(with_writes(served, 1).driver)
     cell = enter(page, "ArrowDown", "ArrowRight", "ArrowRight", "ArrowRight")
     expect(cell).to_have_text("x=0, term 1, known to be committed")
+    assert not page.evaluate(FOCUS_FAULT)["fault"]
+    page.keyboard.press("Enter")
+    page.get_by_role("menuitem", name=re.compile("^Crash")).first.press("Enter")
+    expect(page.get_by_role("rowheader", name="n2, crashed")).to_be_attached()
+    expect(cell).to_contain_text("x=0, term 1")
+
+
+@pytest.mark.slow
+def test_with_details_the_read_cell_is_outlined_on_the_board(open_page: OpenPage, served: Served) -> None:
+    room = with_writes(served, 1)
+    page = open_page(room.driver, script=DETAILS_ON)
+    enter(page, "ArrowDown", "ArrowRight", "ArrowRight", "ArrowRight")
     drawn = page.locator(".column[data-key='2'] .board-cell[data-label-of=n2] rect").bounding_box()
     outline = page.locator(".board-text").bounding_box()
     assert drawn
@@ -49,10 +62,9 @@ def test_a_cell_is_read_outlined_and_acted_on(open_page: OpenPage, served: Serve
     for start, size in (("x", "width"), ("y", "height")):
         assert abs(drawn[start] + drawn[size] / 2 - outline[start] - outline[size] / 2) < 2  # type: ignore[literal-required]
     assert not page.evaluate(FOCUS_FAULT)["fault"]
-    page.keyboard.press("Enter")
-    page.get_by_role("menuitem", name=re.compile("^Crash")).first.press("Enter")
-    expect(page.get_by_role("rowheader", name="n2, crashed")).to_be_attached()
-    expect(cell).to_contain_text("x=0, term 1")
+    write(room, 16)
+    expect(page.locator(".node[data-node=n1]")).to_have_accessible_name(re.compile("18 log entries"))
+    expect(page.locator(".column[data-key='2']")).to_be_visible()
 
 
 @pytest.mark.slow
@@ -63,9 +75,9 @@ def test_the_reader_keeps_the_place_in_a_growing_log(open_page: OpenPage, served
     expect(cell).to_contain_text("x=0")
     page.evaluate("globalThis.read = document.activeElement")
     write(room, 16)
-    expect(page.locator(".node[data-node=n1]")).to_have_accessible_name(re.compile("18 log entries"))
+    expect(page.locator("[data-server=n1] .cell").last).to_contain_text("x=15")
     assert page.evaluate("read === document.activeElement")
-    expect(page.locator(".column[data-key='2']")).to_be_visible()
+    expect(cell).to_be_in_viewport()
     page.keyboard.press("Alt+w")
     wait_to_hear(page, "n1, n2, n3, n4, n5 hold entries 1 to 18.")
     for _ in range(16):
@@ -81,7 +93,7 @@ def test_without_room_for_the_board_the_table_itself_is_shown(open_page: OpenPag
     page = open_page(with_writes(served, 1).driver, size=(280, 600))
     expect(page.locator(".board .card")).to_have_count(0)
     cell = enter(page, "Control+End", "ArrowUp", "ArrowLeft", "ArrowLeft")
-    expect(cell).to_contain_text("x=0")
+    expect(cell).to_contain_text("x=0", use_inner_text=False)
     expect(page.locator(".board-text.as-card")).to_be_visible()
     assert not page.evaluate(FOCUS_FAULT)["fault"]
     page.keyboard.press("Tab")
@@ -110,7 +122,7 @@ def test_the_history_and_the_diagram_are_lists(open_page: OpenPage, served: Serv
     page = open_page(with_writes(served, 2).driver, script=LISTENING)
     show(page, "history")
     expect(page.locator(".p-history ol > li").first).to_contain_text(
-        re.compile(r"c1: put x 0 returned .*, from")
+        re.compile(r"c1: put x 0 returned .*, from"), use_inner_text=False
     )
     open_layers(page, "diagram")
     events = page.locator(".p-spacetime li")
@@ -118,13 +130,17 @@ def test_the_history_and_the_diagram_are_lists(open_page: OpenPage, served: Serv
     page.get_by_role("button", name="Logical clocks").press("Enter")
     page.get_by_role("button", name="Select the previous event").press("Enter")
     wait_to_hear(page, "selected")
-    expect(events.filter(has_text="happened before the selected event").first).to_contain_text("clock: ")
+    expect(events.filter(has_text="happened before the selected event").first).to_contain_text(
+        "clock: ", use_inner_text=False
+    )
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("scheme", ["light", "dark"])
-def test_forced_colours_reach_the_drawing(open_page: OpenPage, served: Served, scheme: str) -> None:
-    page = open_page(with_writes(served, 1).driver, color_scheme=scheme, forced_colors="active")
+def test_forced_colours_reach_the_drawn_board(open_page: OpenPage, served: Served, scheme: str) -> None:
+    page = open_page(
+        with_writes(served, 1).driver, color_scheme=scheme, forced_colors="active", script=DETAILS_ON
+    )
     ink = page.evaluate("getComputedStyle(document.body).color")
     for words in (".node .name", ".label .role", ".board-cell text", ".phase text"):
         expect(page.locator(words).first).to_have_css("fill", ink)
@@ -137,7 +153,7 @@ def test_a_levels_menu_gives_the_focus_back_to_the_table(open_page: OpenPage) ->
     enter(page, "ArrowDown", "Enter")
     expect(page.locator(".lv-figure .menu-title")).to_have_text("n2")
     page.keyboard.press("Escape")
-    expect(page.locator(".board-text :focus")).to_contain_text("n2")
+    expect(page.locator(".board-text :focus")).to_contain_text("n2", use_inner_text=False)
 
 
 @pytest.mark.slow

@@ -8,6 +8,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import OpenPage
+from tests.browser.held import PLAYHEAD
 from tests.browser.lasting import room_at
 from tests.browser.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
 from tests.serving import Served
@@ -51,7 +52,7 @@ def test_an_idle_room_is_silent_and_a_crash_is_told_to_its_conclusion(
 ) -> None:
     room = room_at(served, 600, playing=True, speed=0.2)
     page, viewer = (open_page(address, script=LISTENING) for address in (room.driver, room.viewer))
-    page.wait_for_function("() => parseFloat(document.querySelector('.clock b')?.textContent) > 2")
+    page.wait_for_function(f"() => {PLAYHEAD}.shown.time > 2e6")
     assert spoken(page) == []
     page.get_by_role("button", name="Crash the leader", exact=True).press("Enter")
     for listener in (page, viewer):

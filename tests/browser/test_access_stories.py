@@ -61,7 +61,8 @@ def test_at_400_percent_moves_on_servers_and_a_win_keep_the_picture(
         page.locator('.node[data-node="n3"]').press("Enter")
         expect(page.locator(f'.node.{status}[data-node="n3"]')).to_be_focused()
         assert play(page) == "open"
-        expect_story_in_window(page, "n3")
+        for disc in page.locator(".node .body").all():
+            expect(disc).to_be_in_viewport(ratio=0.95)
     page.locator('[data-move="deliver"]').press("Enter")
     assert play(page) == "won"
     for part in (page.locator(".lm-said"), *page.locator(".node .body").all()):

@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import PHONE, OpenPage, Room
-from tests.browser.pages import skip_to_result
+from tests.browser.pages import DETAILS_ON, show, skip_to_result, text_of
 from tests.serving import Served
 from tests.zookeeper.live import eventually
 
@@ -14,13 +14,15 @@ BOTH = ["raft", "zookeeper", "quorum"]
 
 
 @pytest.mark.slow
-def test_the_tree_stands_beside_the_ring_and_marks_a_new_znode(open_page: OpenPage, served: Served) -> None:
+def test_with_details_the_tree_stands_beside_the_ring_and_marks_a_new_znode(
+    open_page: OpenPage, served: Served
+) -> None:
     room = Room(served, services=BOTH)
-    page = open_page(room.driver, motion="reduce")
+    page = open_page(room.driver, motion="reduce", script=DETAILS_ON)
     expect(page.locator("#panel")).to_be_hidden()
     page.get_by_role("button", name="ZAB", exact=True).click()
     expect(page.locator("#panel-znodes .zt-item[data-path='/zookeeper']")).to_be_visible()
-    page.get_by_role("button", name="Create a znode").click()
+    page.get_by_role("button", name=text_of("invitation.create")).click()
     skip_to_result(page)
     expect(page.locator("#panel-znodes [data-marked=true]", has_text="hello-")).to_be_visible()
     expect(page.get_by_role("treeitem", name="hello-", selected=True)).to_be_visible()
@@ -37,8 +39,9 @@ def test_who_opens_the_shell_types_there_and_letters_are_no_shortcuts(
     open_page: OpenPage, served: Served
 ) -> None:
     page = open_page(Room(served, services=["zookeeper"]).driver, motion="reduce")
+    show(page, "znodes")
     before = looks(page)
-    page.get_by_role("tab", name="Shell").click()
+    page.get_by_role("tab", name=text_of("stage.tab.shell")).click()
     expect(page.locator("#z-line")).to_be_focused()
     page.keyboard.type("create /a hello")
     page.keyboard.press("Enter")
@@ -91,19 +94,22 @@ def test_a_viewer_sees_what_the_driver_sets_in_the_panel_and_in_place(
     open_page: OpenPage, served: Served
 ) -> None:
     room = Room(served, services=["quorum", "raft"], speed=0.2)
-    viewer, page = (open_page(link, motion="reduce") for link in (room.viewer, room.driver))
+    viewer = open_page(room.viewer, motion="reduce")
+    page = open_page(room.driver, motion="reduce", script=DETAILS_ON)
     page.locator(".chip.beside").click()
     panel = page.locator("#panel-levels")
-    panel.get_by_role("button", name="Both quick").click()
+    panel.get_by_role("button", name=text_of("quorum.classic.fast")).click()
     expect(panel).to_contain_text("a read may miss the latest write")
     page.get_by_role("button", name="Raise N").click()
     expect(viewer.locator(".row-formula")).to_contain_text("1 + 1 ≤ 4")
     panel.get_by_role("button", name="a stand-in").click()
-    expect(viewer.get_by_role("switch", name="Sloppy quorum")).to_be_checked()
+    expect(viewer.get_by_role("switch", name=text_of("playground.sloppy"))).to_be_checked()
 
 
 @pytest.mark.slow
-def test_a_phone_has_it_behind_a_word(open_page: OpenPage, served: Served) -> None:
-    page = open_page(Room(served, services=["zookeeper"]).driver, size=PHONE, motion="reduce")
-    page.get_by_role("button", name="Znodes").click()
+def test_with_details_a_phone_has_the_tree_behind_a_button(open_page: OpenPage, served: Served) -> None:
+    page = open_page(
+        Room(served, services=["zookeeper"]).driver, size=PHONE, motion="reduce", script=DETAILS_ON
+    )
+    page.get_by_role("button", name=text_of("stage.tab.znodes")).click()
     expect(page.locator("#panel-znodes .zt-item[data-path='/zookeeper']")).to_be_visible()

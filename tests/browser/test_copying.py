@@ -9,7 +9,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from tests.browser.conftest import OpenPage, Room
 from tests.browser.lasting import room_at
-from tests.browser.pages import open_layers, room_of, show
+from tests.browser.pages import open_layers, room_of, share, show, switch_details, text_of
 from tests.serving import Served, serving
 
 PLAIN_HTTP = "delete Navigator.prototype.clipboard;"
@@ -55,6 +55,7 @@ def test_the_private_link_of_a_class(served: Served, make_room: MakeRoom, open_p
         "/api/classes", json={"room": room.id}, headers={"Authorization": f"Bearer {room.token}"}
     ).json()
     page = open_page(f"{made['url']}/lead#lead={made['token']}", ready=False, script=PLAIN_HTTP)
+    page.locator("details:has(.k-link) > summary").click()
     link = page.locator(".k-link input").input_value()
     for said, copied in WAYS:
         page.locator(".k-link .k-copy").click()
@@ -71,10 +72,9 @@ def test_a_moment_that_nobody_could_open_has_no_link(
     served.hub.rooms[room.id].tree.current.timeline.origin = 1
     page = browser.new_page(locale="en-GB")  # Chromium notes in its console that a request was refused
     page.goto(served.address + room.viewer)
-    open_layers(page, "tools")
-    page.get_by_role("button", name="link to this moment").click()
-    expect(page.get_by_role("heading", name="This run is too long for a link")).to_be_visible()
-    expect(page.get_by_role("button", name="Copy the link")).to_have_count(0)
+    share(page)
+    expect(page.get_by_role("heading", name=text_of("share.too-long"))).to_be_visible()
+    expect(page.get_by_role("button", name=text_of("share.link.copy"))).to_have_count(0)
     page.close()
 
 
@@ -87,8 +87,7 @@ def test_links_for_others_begin_with_the_public_address(browser: Browser) -> Non
         held = served.http.post("/lab/api/classes", json={"room": made["id"]}, headers=owned).json()
         page = browser.new_page(locale="en-GB")
         page.goto(served.address + made["url"])
-        open_layers(page, "tools")
-        page.get_by_role("button", name="link to this moment").click()
+        share(page)
         link = page.locator(".p-export textarea").first
         expect(link).to_have_value(re.compile("^https://quorum.example.org/lab/open"))
         page.goto(f"{served.address}{held['url']}/lead#lead={held['token']}")
@@ -110,13 +109,13 @@ def test_a_seed_that_browsers_would_round_comes_through_a_link(
 ) -> None:
     seed = 2**53 + 1
     page = open_page(make_room(seed=seed).viewer)
-    expect(page.locator(".facts").first).to_contain_text(str(seed))
-    open_layers(page, "tools")
-    page.get_by_role("button", name="link to this moment").click()
+    share(page)
     link = page.locator(".p-export textarea").input_value()
     other = open_page(link.removeprefix(served.address))
     other.wait_for_url("**/rooms/*")
     assert served.hub.rooms[room_of(other)].config.seed == seed
+    switch_details(other)
+    expect(other.locator(".facts").first).to_contain_text(str(seed))
 
 
 @pytest.mark.slow
@@ -125,16 +124,16 @@ def test_a_moment_and_what_the_shell_printed(served: Served, open_page: OpenPage
     page = open_page(room.driver, script=PLAIN_HTTP)
     open_layers(page, "tools")
     for said, copied in WAYS:
-        page.get_by_role("button", name="link to this moment").click()
+        page.get_by_role("button", name=text_of("actions.copy-link")).click()
         expect(page.locator(".p-said")).to_contain_text(said)
         link = page.locator(".p-export textarea").first.input_value()
-        assert re.search(r"/open\?open=\w+,tools#j=", link)
+        assert re.search(r"/open\?open=(\w+,)?tools#j=", link)
         assert copied(page) == link
         page.keyboard.press("Escape")
         show(page, "shell")
         page.locator("#z-line").fill("ls /")
         page.keyboard.press("Enter")
-        page.get_by_role("button", name="Copy output").click()
+        page.get_by_role("button", name=text_of("zk.shell.copy")).click()
         expect(page.locator(".notice")).to_contain_text(said)
         assert "ls /" in copied(page)
         page.evaluate(REFUSE)

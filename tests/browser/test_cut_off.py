@@ -61,7 +61,9 @@ def test_a_click_on_a_server_before_the_controls_have_loaded_counts(
         page.route("**/room/own-page.js", lambda route: held.append(route))
         page.goto(f"{served.address}/lessons/{step}")
         page.locator(".l-leave").click()
-        box = page.locator('#stage[inert] [data-node="n3"] circle:visible').first.bounding_box()
+        disc = page.locator('#stage[inert] [data-node="n3"] circle:visible').first
+        while not (box := disc.bounding_box()):  # the picture may just be replaced
+            pass
         page.mouse.click(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)
         while not held:
             page.wait_for_timeout(50)

@@ -11,7 +11,7 @@ from tests.browser.conftest import OpenPage, Room
 from tests.browser.lasting import room_at
 from tests.browser.pages import show
 from tests.browser.sizes import LAPTOP
-from tests.browser.test_zookeeper import CALM, act, exported, row
+from tests.browser.test_zookeeper import CALM, act, exported, row, show_tools
 from tests.serving import Served
 from tests.zookeeper.live import eventually
 
@@ -27,6 +27,7 @@ def room(served: Served) -> Room:
 @pytest.fixture
 def page(room: Room, open_page: OpenPage) -> Page:
     page = open_page(room.driver, size=LAPTOP, motion="reduce")
+    show(page, "znodes")
     row(page, "/shop").click()
     expect(page.locator(".z-path")).to_contain_text("shop")
     return page
@@ -43,12 +44,14 @@ def create(page: Page, name: str, choose: Callable[[], None] = lambda: None) -> 
 
 @pytest.mark.slow
 def test_the_tree_outlasts_its_leader_and_the_whole_ensemble(page: Page, room: Room) -> None:
+    show_tools(page)
     note, servers = page.locator(".z-explorer .z-lag"), page.locator(".z-explorer .z-server select")
     expect(note).to_contain_text("leader n3")
     for node in ("n3", "n2", "n1"):
         room.command(f"crash {node}")
     expect(note).to_contain_text("last committed tree")
     page.reload()
+    show_tools(page)
     expect(note).to_contain_text("last committed tree")
     row(page, "/shop").click()
     expect(page.locator(".z-data")).to_have_text("open")
@@ -107,20 +110,30 @@ def test_an_ephemeral_znode_survives_a_reload_and_goes_with_its_page(
     page: Page, room: Room, served: Served, open_page: OpenPage
 ) -> None:
     audience = served.hub.rooms[room.id].audience
+
+    def end_grace() -> None:
+        """A page that has left keeps its clients for a minute."""
+        _, gone = eventually(lambda: audience._wills)[0]
+        served.inside(lambda: audience.hasten_wills(gone.author))
+        eventually(lambda: not audience._wills)
+
     open_page(room.viewer)  # keeps the clock running
     create(page, "mine", lambda: page.get_by_label("ephemeral").check())
     page.reload()
     show(page, "sessions")
-    eventually(lambda: len(audience.viewers) == 2 and not audience._wills)
+    eventually(lambda: len(audience.viewers) == 2 and any(it.will for it in list(audience.viewers.values())))
+    end_grace()
     assert "z1" in served.hub.rooms[room.id].tree.current.cluster.machines
     page.get_by_role("button", name="/shop/mine").click()
     expect(row(page, "/shop/mine")).to_have_attribute("aria-selected", "true")
     page.goto(f"{served.address}/healthz")
+    end_grace()
     eventually(lambda: [znode["path"] for znode in exported(room, "/shop")] == ["/shop"])
 
 
 @pytest.mark.slow
 def test_every_form_starts_where_one_types_or_confirms(page: Page) -> None:
+    show_tools(page)
     focused = page.locator(".z-form :focus")
     for action, control in {
         "Edit": "textarea", "New child": "input[type=text]", "Watch": "[type=submit]",

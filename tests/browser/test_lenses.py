@@ -19,7 +19,7 @@ from protocols.client import ClientReply, ClientRequest
 from protocols.registry import PROTOCOLS, Protocol
 from tests.browser.conftest import PHONE, Js, OpenPage, Room
 from tests.browser.lasting import room_at
-from tests.browser.pages import choose, drawn, open_layers, said_of
+from tests.browser.pages import DETAILS_ON, choose, drawn, said_of, share, text_of
 from tests.browser.test_panels_room import branch_of
 from tests.serving import Served
 
@@ -103,7 +103,7 @@ def test_a_protocol_without_a_lens_is_drawn_and_told_what_to_do(
     choose(page, "Tell it: hail …")
     page.locator(".menu-form select").select_option("n3")
     page.locator(".menu-form input").fill("good morning")
-    page.get_by_role("button", name="Send", exact=True).click()
+    page.get_by_role("button", name=text_of("stage.form.send"), exact=True).click()
     expect(page.locator('.node.leads[data-node="n1"]')).to_be_visible()
     expect(said_of(page, "n1", "good morning")).to_be_visible()
     expect(page.locator(".caption-words")).not_to_be_empty()
@@ -111,7 +111,8 @@ def test_a_protocol_without_a_lens_is_drawn_and_told_what_to_do(
     choose(page, "Tell it: rest", exact=True)
     expect(page.locator('.node.follows[data-node="n1"]')).to_be_visible()
     page.locator('.client[data-node="c1"]').click()
-    expect(page.locator(".menu-form select").first.locator("option")).to_have_text(["shout"])
+    expect(page.locator(".menu-form select").first).to_have_value("shout")
+    expect(page.locator(".menu-form select").first.locator("option")).to_have_count(1)
 
 
 @pytest.mark.slow
@@ -162,9 +163,10 @@ def test_tabs_choose_the_service_and_the_address_keeps_it(open_page: OpenPage, m
     page.reload()
     expect(said_of(page, "n1", "epoch 3")).to_be_visible()
     page.locator('.client[data-node="c1"]').click()
-    expect(page.locator(".menu-form select").first.locator("option")).to_have_text(["shout"])
+    expect(page.locator(".menu-form select").first).to_have_value("shout")
+    expect(page.locator(".menu-form select").first.locator("option")).to_have_count(1)
     page.locator(".menu-form input:visible").first.fill("hello")
-    page.get_by_role("button", name="Send", exact=True).click()
+    page.get_by_role("button", name=text_of("stage.form.send"), exact=True).click()
     expect(page.locator('.client[data-node="c1"] .note')).to_have_text(re.compile("shout hello"))
 
 
@@ -202,7 +204,7 @@ def test_two_services_stand_side_by_side_and_share_faults_and_moment(
     open_page: OpenPage, make_room: MakeRoom
 ) -> None:
     room = make_room(services=["raft", "hailer"], nodes=3, clients=1)
-    page = open_page(f"{room.viewer}?show=raft,hailer#driver={room.token}")
+    page = open_page(f"{room.viewer}?show=raft,hailer#driver={room.token}", script=DETAILS_ON)
     left, right = page.locator('.stage-box[data-service="raft"]'), page.locator('[data-service="hailer"]')
     expect(said_of(right, "n2", "epoch 3")).to_be_visible()
     # Both in one call: a stage may be laid out again between two.
@@ -220,7 +222,7 @@ def test_two_services_stand_side_by_side_and_share_faults_and_moment(
     choose(page, "Tell it: hail …")
     page.locator(".menu-form select").select_option("n3")
     page.locator(".menu-form input").fill("good day")
-    page.get_by_role("button", name="Send", exact=True).click()
+    page.get_by_role("button", name=text_of("stage.form.send"), exact=True).click()
     expect(right.locator('.node.leads[data-node="n1"]')).to_be_visible()
     expect(right.locator(".caption-words")).to_contain_text("n1 has been hailed back.")
     expect(left.locator(".caption-words")).not_to_contain_text("hailed")
@@ -248,16 +250,20 @@ def test_two_rings_stay_in_place_when_the_table_under_them_comes(
     open_page: OpenPage, make_room: MakeRoom, size: tuple[int, int]
 ) -> None:
     room = make_room(services=["raft", "paxos"], nodes=3, clients=1)
-    page = open_page(f"{room.viewer}?show=raft,paxos#driver={room.token}", size=size, script=NOTE_HEIGHTS)
+    page = open_page(
+        f"{room.viewer}?show=raft,paxos#driver={room.token}", size=size, script=DETAILS_ON + NOTE_HEIGHTS
+    )
     expect(page.locator(".race td").first).to_be_visible()
     assert page.evaluate("heights.size") == 1
 
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("hailer")
-def test_on_a_phone_two_services_stand_over_each_other(open_page: OpenPage, make_room: MakeRoom) -> None:
+def test_with_details_on_a_phone_two_services_stand_over_each_other(
+    open_page: OpenPage, make_room: MakeRoom
+) -> None:
     room = make_room(services=["raft", "hailer"], nodes=5)
-    page = open_page(f"{room.viewer}?show=raft,hailer", size=PHONE)
+    page = open_page(f"{room.viewer}?show=raft,hailer", size=PHONE, script=DETAILS_ON)
     over, under = page.evaluate(
         "[...document.querySelectorAll('.stage-box')].map(box => box.getBoundingClientRect().toJSON())"
     )
@@ -271,10 +277,9 @@ def test_on_a_phone_two_services_stand_over_each_other(open_page: OpenPage, make
 def test_a_link_to_a_moment_shows_the_same_stages(open_page: OpenPage, make_room: MakeRoom) -> None:
     room = make_room(services=["raft", "hailer"], nodes=3)
     page = open_page(f"{room.viewer}?show=hailer")
-    open_layers(page, "tools")
-    page.get_by_role("button", name="link to this moment").click()
+    share(page)
     link = page.locator(".p-export textarea").input_value()
-    assert "/open?show=hailer&open=tools#j=" in link
+    assert "/open?show=hailer&open=stage#j=" in link
     again = open_page(link.replace(room.served.address, ""))
     expect(said_of(again, "n1", "epoch 3")).to_be_visible()
 
@@ -301,7 +306,7 @@ def test_who_is_blocked_says_for_how_long_it_has_held_its_locks(
     line = branch_of(served, room.id)
     served.inside(lambda: setattr(served.hub.rooms[room.id].tree.current, "playing", False))
     served.inside(lambda: line.advance(2_630_000))
-    page = open_page(room.driver)
+    page = open_page(room.driver, script=DETAILS_ON)
     expect(page.locator(".board-head[data-label-of=n2]")).to_contain_text("blocked 2 s")
     expect(page.locator(".board-cell[data-label-of=n2]")).to_contain_text("5000 → 4000?")
     expect(page.locator(".lane-span.blocked")).to_have_count(2)

@@ -10,7 +10,20 @@ from playwright.sync_api import Browser, Page, expect
 
 from tests.browser.conftest import PHONE, PROJECTOR, WIDE, OpenPage, Room
 from tests.browser.lasting import kept_open, room_at
-from tests.browser.pages import Pages, barriers, choose, drawn, dress, open_layers, settled, switch_details
+from tests.browser.pages import (
+    DETAILS_ON,
+    Pages,
+    barriers,
+    centre,
+    choose,
+    drawn,
+    dress,
+    open_layers,
+    settled,
+    share,
+    switch_details,
+    text_of,
+)
 from tests.serving import Served
 
 MakeRoom = Callable[..., Room]
@@ -64,7 +77,12 @@ def test_axe_finds_nothing_serious(page: Page) -> None:
     page.evaluate("document.documentElement.dataset.theme = 'light'")
 
 
-def test_nothing_runs_off_the_page(page: Page) -> None:
+@pytest.mark.parametrize(
+    "script", ["", pytest.param(DETAILS_ON, marks=pytest.mark.slow)], ids=["ring", "details"]
+)
+def test_nothing_runs_off_the_page(open_page: OpenPage, room: Room, script: str) -> None:
+    page = open_page(room.driver, script=script)
+    page.locator(".forward-button").wait_for()
     for size in (WIDE, PROJECTOR, PHONE):
         dress(page, size)
         wide, high = page.evaluate(
@@ -72,7 +90,7 @@ def test_nothing_runs_off_the_page(page: Page) -> None:
         )
         assert (wide, high) == size
         outside = page.evaluate("""() => [...document.querySelectorAll(
-              '.topbar *, .transport *, g.node, .chip')]
+              '.topbar *, .controls *, .transport *, g.node, .chip')]
             .filter(e => e.checkVisibility() && !e.matches('.hidden'))
             .filter(e => { const b = e.getBoundingClientRect(); return b.width &&
               (b.right > innerWidth + 1 || b.left < -1); })
@@ -94,13 +112,11 @@ def test_targets_on_a_phone_are_large_enough(phone: Page) -> None:
 @pytest.mark.slow
 def test_on_a_phone_a_long_press_opens_the_menu_and_the_panel_is_a_sheet(phone: Page) -> None:
     page = phone
-    box = page.locator('[data-node="n3"] .border').bounding_box()
-    assert box
-    page.mouse.move(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)
+    page.mouse.move(*centre(page, "n3"))
     page.mouse.down()
     expect(page.locator(".menu")).to_contain_text("n3")
     page.mouse.up()
-    choose(page, "Inspect")
+    choose(page, text_of("actions.inspect"))
     expect(page.locator("#panel-node")).to_be_visible()
     expect(page.locator("#panel-node")).to_contain_text("currentTerm")
     page.locator(".panel-close").tap()
@@ -109,8 +125,7 @@ def test_on_a_phone_a_long_press_opens_the_menu_and_the_panel_is_a_sheet(phone: 
 
 @pytest.mark.slow
 def test_no_phone_enlarges_the_fields_of_share(phone: Page) -> None:
-    open_layers(phone, "tools")
-    phone.get_by_role("button", name="link to this moment").click()
+    share(phone)
     fields = phone.locator(".p-export :is(input:not([type=checkbox]), select, textarea)")
     expect(fields.first).to_be_visible()
     assert set(fields.evaluate_all("all => all.map(e => getComputedStyle(e).fontSize)")) == {"16px"}
@@ -123,8 +138,10 @@ def test_language_and_theme_come_from_the_browser_and_what_is_chosen_is_remember
     page = open_page(room.driver, locale="zh-CN", color_scheme="dark")
     expect(page.locator("html")).to_have_attribute("lang", "zh-CN")
     expect(page.locator("html")).to_have_attribute("data-theme", "dark")
-    expect(page.locator(".label .role").first).to_contain_text(re.compile("跟随者|候选人|领导者"))
+    expect(page.locator(".label-role").first).to_contain_text(re.compile("跟随者|候选人|领导者"))
     open_layers(page)
+    for part in (".clock", ".panel-head [role=tab]:visible"):
+        page.locator(part).first.wait_for()
     left = page.evaluate("""() => ['.topbar', '.transport', '.stage-area', '.panel-head']
         .map(part => document.querySelector(part))
         .flatMap(e => e.innerText.split('\\n')).filter(t => /[a-z]{4,}/.test(t.replace(
@@ -132,7 +149,7 @@ def test_language_and_theme_come_from_the_browser_and_what_is_chosen_is_remember
     assert left == []
     page.keyboard.press("l")
     english = re.compile("follower|candidate|leader")
-    expect(page.locator(".label .role").first).to_contain_text(english)
+    expect(page.locator("g.node").first).to_have_accessible_name(english)
     expect(page.locator("html")).to_have_attribute("lang", "en")
     page.keyboard.press("t")
     expect(page.locator("html")).to_have_attribute("data-theme", "projector")
@@ -171,8 +188,11 @@ def test_the_keyboard_reaches_everything(open_page: OpenPage, room: Room) -> Non
     assert page.evaluate("document.activeElement.dataset.node") == "n1"
     page.keyboard.press("c")
     expect(page.locator('.node.crashed[data-node="n1"]')).to_be_visible()
-    page.keyboard.press("c")
+    page.keyboard.press("c")  # time stands still in a story, so the restart is planned
+    expect(page.locator(".plan")).to_have_count(1)
+    page.locator(".forward-button:not(.settling)").press("Enter")
     expect(page.locator('.node.crashed[data-node="n1"]')).to_have_count(0)
+    page.locator("#stage").focus()
     page.keyboard.press("?")
     expect(page.locator("dialog[open]")).to_be_visible()
     page.keyboard.press("Escape")
@@ -193,10 +213,12 @@ def test_an_unknown_room_says_so_and_is_dark_in_the_dark(browser: Browser, serve
 
 @pytest.mark.slow
 @pytest.mark.parametrize("size", [(844, 390), (768, 1024), (701, 360)])
-def test_on_a_tablet_and_a_phone_on_its_side_nothing_covers_anything(
-    page: Page, size: tuple[int, int]
+def test_details_fit_a_tablet_and_a_phone_on_its_side(
+    open_page: OpenPage, room: Room, size: tuple[int, int]
 ) -> None:
-    dress(page, size)
+    page = open_page(room.driver, size, script=DETAILS_ON)
+    page.locator(".clock").wait_for()
+    drawn(page)
     nothing_covers = """() => {
         const those = '.steps button, .clock, .pace, .tool, .laws, g.client .body';
         const parts = [...document.querySelectorAll(those)].filter(e => e.checkVisibility())
@@ -225,7 +247,7 @@ def test_on_the_smallest_phone_two_rules_leave_the_first_nodes_name_free(
     for node in ("n2", "n4"):
         room.command(f"hold every AppendEntries * -> {node} on raft")
     page = open_page(room.viewer, size=(320, 640))
-    rules, name = (page.locator(part).bounding_box() for part in (".banner", '[data-node="n1"] .name'))
+    rules, name = (page.locator(part).bounding_box() for part in (".banner", '[data-node="n1"] .body'))
     assert rules
     assert name
     assert rules["y"] + rules["height"] <= name["y"]
@@ -238,7 +260,7 @@ def test_a_language_that_cannot_be_fetched_leaves_the_page_as_it_was(open_page: 
     page.goto(room.served.address + room.viewer)
     page.wait_for_selector(".ready .node")
     page.keyboard.press("l")
-    expect(page.locator(".notice.shown")).to_have_text("Not connected right now")
+    expect(page.locator(".notice.shown")).to_have_text(text_of("actions.why.offline"))
     expect(page.locator("html")).to_have_attribute("lang", "en")
     page.unroute("**/i18n/zh.json*")
     page.keyboard.press("l")
@@ -246,8 +268,8 @@ def test_a_language_that_cannot_be_fetched_leaves_the_page_as_it_was(open_page: 
 
 
 @pytest.mark.slow
-def test_on_a_projector_the_drawer_leaves_the_transport_free(page: Page) -> None:
-    dress(page, PROJECTOR)
+def test_on_a_projector_the_drawer_leaves_the_transport_free(open_page: OpenPage, room: Room) -> None:
+    page = open_page(room.driver, PROJECTOR, script=DETAILS_ON)
     page.locator(".panel-toggle").click()
     settled(page)
     panel, bottom = page.locator(".panel").bounding_box(), page.locator(".bottom").bounding_box()
@@ -256,7 +278,6 @@ def test_on_a_projector_the_drawer_leaves_the_transport_free(page: Page) -> None
     assert panel["x"] + panel["width"] == PROJECTOR[0]
     assert panel["y"] + panel["height"] <= bottom["y"]
     page.locator(".live").click()
-    page.locator(".panel-close").click()
 
 
 TORN = """([name, widths]) => {
@@ -296,7 +317,7 @@ TWO_LINES = """() => {
   const words = document.querySelector('.caption-words');
   words.textContent = 'The leader goes on without it and commits. '.repeat(2);
   const isBeside = box('.stage-svg').right <= box('.caption-words').left;
-  return isBeside && box('.controls').bottom <= box('.bottom').top;
+  return isBeside && box('.controls').bottom <= innerHeight;
 }"""
 
 
@@ -304,8 +325,10 @@ TWO_LINES = """() => {
 def test_a_page_at_200_percent_still_has_its_picture(open_page: OpenPage) -> None:
     page = open_page("/live", size=(640, 400))
     assert page.locator(".stage-svg").bounding_box()["height"] > 180  # type: ignore[index]
-    expect(page.locator(".node .name").first).to_be_visible()
-    assert page.evaluate(TWO_LINES), "the sentence stands beside the picture, and above the bar"
+    expect(page.locator(".node text").first).to_be_visible()
+    assert page.evaluate(TWO_LINES), (
+        "the sentence stands beside the picture, and the controls are in the window"
+    )
 
 
 @pytest.mark.slow

@@ -73,6 +73,7 @@ def test_a_lesson_keeps_its_figure_while_its_words_scroll(open_page: OpenPage) -
 @pytest.mark.slow
 def test_a_class_stands_beside_its_figure(open_page: OpenPage, served: Served) -> None:
     held = on_room(open_page, room_at(served, 0))
+    held.begin()
     expect_in_every_window(held.phone("Ada"), "#stage", ".k-bar-bottom .button")
     crash_and_hold(held.lead)
     expect_in_every_window(held.lead, STORY, ROW)

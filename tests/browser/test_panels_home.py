@@ -9,6 +9,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from app.sim.scenario import famous
 from tests.browser.conftest import PHONE, PROJECTOR, WIDE, OpenPage
+from tests.browser.held import CONTEXT
 from tests.browser.lasting import leads_to
 from tests.browser.pages import check_looks
 from tests.serving import Served
@@ -35,7 +36,7 @@ def test_one_click_opens_a_scenario_and_its_visitor_drives(served: Served, open_
     article.get_by_role("button", name="Figure 7").click()
     page.wait_for_url("**/rooms/*")
     expect(page.locator(".node")).to_have_count(7)
-    expect(page.locator(".chip.role")).to_have_text("driver")
+    assert page.evaluate(f"{CONTEXT}.store.you.role") == "driver"
 
 
 @pytest.mark.slow

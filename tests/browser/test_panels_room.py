@@ -12,7 +12,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import OpenPage, Room
 from tests.browser.lasting import room_at
-from tests.browser.pages import barriers, drawn, open_layers, room_of, settled, show
+from tests.browser.pages import DETAILS_ON, barriers, drawn, open_layers, room_of, settled, show
 from tests.serving import Served
 
 MakeRoom = Callable[..., Room]
@@ -34,8 +34,8 @@ def room(served: Served) -> Room:
 
 @pytest.fixture
 def page(room: Room, open_page: OpenPage) -> Page:
-    """At the latest moment."""
-    driver = open_page(room.driver)
+    """With *Details*, at the latest moment."""
+    driver = open_page(room.driver, script=DETAILS_ON)
     driver.locator('[data-action="time.live"]').first.click()
     return driver
 
@@ -242,7 +242,7 @@ TOGETHER = "tabs => tabs.forEach(tab => { document.getElementById(`panel-${tab}`
 def test_no_panel_has_serious_barriers(served: Served, open_page: OpenPage) -> None:
     """All are looked at together. The code is that of a short protocol: a long one has only more lines."""
     room = room_at(served, 260, services=["raft", "ricart-agrawala"], nodes=3)
-    page = open_layers(open_page(room.driver, motion="reduce"))
+    page = open_layers(open_page(room.driver, motion="reduce", script=DETAILS_ON))
     for tab in TABS:
         if tab == "code":
             page.locator("button.lens-tab:not(.pairing)").nth(1).click()

@@ -81,7 +81,9 @@ def a_week(open_page: OpenPage, served: Served) -> Page:
 
 
 def a_class(open_page: OpenPage, served: Served) -> Page:
-    return on_plan(open_page, served, *SLIDES).lead
+    held = on_plan(open_page, served, *SLIDES)
+    held.begin()
+    return held.lead
 
 
 slow = partial(pytest.param, marks=pytest.mark.slow)

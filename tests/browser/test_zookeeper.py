@@ -13,7 +13,7 @@ from playwright.sync_api import Page, Route, expect
 
 from tests.browser.conftest import PHONE, OpenPage, Room
 from tests.browser.lasting import room_at
-from tests.browser.pages import dress, show
+from tests.browser.pages import DETAILS_ON, dress, show, text_of
 from tests.serving import Served
 from tests.zookeeper.live import eventually
 
@@ -46,10 +46,16 @@ def room(served: Served) -> Room:
 def znodes(room: Room, open_page: OpenPage) -> Page:
     """The driver's page, at the top of the tree."""
     driver = open_page(room.driver, motion="reduce")
-    show(driver, "znodes")
+    show_tools(driver)
     driver.get_by_role("tree").press("Home")
     show(driver, "znodes")  # a press outside the tree lets it follow the run again
     return driver
+
+
+def show_tools(page: Page) -> None:
+    """Open the explorer with its search, its choice of servers and all actions."""
+    show(page, "znodes")
+    page.get_by_role("button", name=text_of("zk.tools")).click()
 
 
 def row(page: Page, path: str) -> Any:
@@ -65,7 +71,7 @@ def find(page: Page, path: str) -> None:
 def act(page: Page, name: str) -> Any:
     """A button of the chosen znode. *More* is opened if it is not one of the usual three."""
     if name not in ("Edit", "New child", "Watch", "Stop watching"):
-        more = page.locator(".z-more")
+        more = page.locator(".z-right .z-more")
         if more.get_attribute("aria-expanded") == "false":
             more.click()
     return page.locator(".z-actions").get_by_role("button", name=name, exact=True)
@@ -162,12 +168,11 @@ def test_the_shell_completes_runs_and_shows_what_a_line_did(znodes: Page) -> Non
     expect(stops.filter(has_text="commits")).to_have_count(1)
     expect(stops.filter(has_text="applies it")).to_have_count(3)
     expect(stops.filter(has_text="has its answer")).to_have_count(1)
-    live = page.get_by_role("button", name="Live", exact=True)
+    live = page.get_by_role("button", name=text_of("actions.time.live"), exact=True)
     live.click()
     show(page, "shell")
     page.locator(".z-typed", has_text="create /b/c hi").get_by_role("button").click()
     expect(stops.first).to_contain_text("create /b/c")
-    live.click()
 
 
 @pytest.mark.slow
@@ -233,14 +238,26 @@ def test_the_driver_opens_and_closes_ports(znodes: Page, room: Room) -> None:
 
 
 @pytest.mark.slow
-def test_who_only_watches_is_told_so(room: Room, open_page: OpenPage) -> None:
-    page = open_page(room.viewer)
-    show(page, "znodes")
-    find(page, "/b")
-    expect(act(page, "Edit")).to_have_attribute("aria-disabled", "true")
-    expect(page.get_by_text("You can view the tree but not change it.")).to_be_visible()
+def test_a_viewer_edits_a_private_copy_and_opens_no_ports(room: Room, open_page: OpenPage) -> None:
+    page = open_page(room.viewer, motion="reduce")
     show(page, "ports")
     expect(page.get_by_role("button", name="Open ports")).to_have_attribute("aria-disabled", "true")
+    show(page, "znodes")
+    row(page, "/a").click()
+    act(page, "Edit").click()
+    page.locator(".z-form textarea").fill("mine")
+    page.locator(".z-form button.primary").click()
+    expect(page.locator(".z-data")).to_have_text("mine")
+    expect(page.locator(".own-copy summary")).to_be_visible()
+    assert exported(room, "/a")[0]["text"] == "one"
+
+
+@pytest.mark.slow
+def test_with_details_a_viewer_is_told_that_the_tree_is_read_only(room: Room, open_page: OpenPage) -> None:
+    page = open_page(room.viewer, script=DETAILS_ON)
+    find(page, "/b")
+    expect(act(page, "Edit")).to_have_attribute("aria-disabled", "true")
+    expect(page.get_by_text(text_of("zk.readonly"))).to_be_visible()
 
 
 def exported(room: Room, path: str) -> list[dict[str, str]]:
