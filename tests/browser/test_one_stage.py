@@ -1,4 +1,4 @@
-"""Pages that play runs draw a protocol with shelves on the ring's stage, and fetch *Details* only to show it."""
+"""Pages draw a protocol with shelves on the ring's stage, and fetch *Details* only to show it."""
 
 import pytest
 from playwright.sync_api import Page, expect
