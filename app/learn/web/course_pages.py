@@ -15,6 +15,7 @@ from app.rendering.program import program_name
 from app.rendering.render import render
 from app.rendering.scripts import lenses_of, modules_of
 from app.sim.scenario import incidents, shipped_scenario
+from app.texts import texts_of
 from app.web import compare
 from app.web.protocols import summary_of
 
@@ -41,7 +42,7 @@ async def the_foundations(request: Request) -> Response:
     modules = modules_of("learn/foundations/main.js", *(f"lenses/{name}.js" for name in lenses))
     return render(
         request, "foundations.html", later=("pages", "player", "foundations"), modules=modules,
-        lenses=" ".join(lenses), played=foundations.scenes(),
+        lenses=" ".join(lenses), texts=texts_of(lenses), played=foundations.scenes(),
     )  # fmt: skip
 
 
@@ -53,5 +54,5 @@ async def cap(request: Request) -> Response:
     return render(
         request, "cap.html", later=("pages", "player", "cap"), modules=modules, lenses=" ".join(lenses),
         played=foundations.choices("10-cap-raft", "11-cap-zab", "12-cap-three-pieces", "13-cap-strict"),
-        program=await program_name(),
+        texts=texts_of(lenses), program=await program_name(),
     )  # fmt: skip

@@ -21,6 +21,7 @@ from app.rendering.render import render
 from app.rendering.scripts import lenses_of, modules_of
 from app.sim.trace import encode
 from app.sim.units import micros
+from app.texts import texts_of
 from app.web.dependencies import Strict, json_bytes
 
 router = APIRouter(prefix="/api", tags=["api"])
@@ -74,6 +75,7 @@ async def page(request: Request) -> Response:
         request, "outage.html", later=("pages", "player", "outage"), lenses=" ".join(lenses),
         modules=modules_of("operate/outage/main.js", *(f"lenses/{name}.js" for name in lenses)), parts=PARTS,
         presets=presets(), waits=usual_waits(), published=published, program=await program_name(),
+        texts=texts_of(lenses),
     )  # fmt: skip
 
 
