@@ -23,6 +23,8 @@ PLACES = """() => Object.fromEntries(
       const name = el.dataset.message ?? node ?? (el.id || el.classList[0]);
       return [name, [x, y, width, height].map(Math.round)];
     }))"""
+NO_SCROLL_MARGINS = "document.styleSheets[0].insertRule('* { scroll-margin: 0 !important }')"
+"""They are for the keyboard. Playwright would scroll by them before a click, which a finger does not."""
 UNREADABLE = """() => [...document.querySelectorAll('.lv-figure [data-move]')].filter(el => {
   if (!el.closest('.menu') && document.querySelector('.menu')) return false;
   el.scrollIntoView({block: 'nearest'});
@@ -57,6 +59,7 @@ def begin(open_page, name, size=PHONE, **options):
 def test_nothing_moves_under_the_finger(open_page, name, size):
     page = begin(open_page, name, size, motion="no-preference")
     page.locator(".lv-controls").evaluate("it => it.scrollIntoView()")  # all moves then fit one screen
+    page.evaluate(NO_SCROLL_MARGINS)
     seen = [page.evaluate(PLACES)]
     for move in level_named(name).challenge.solution:
         if move == "run":
