@@ -230,7 +230,7 @@ def test_a_student_is_a_node(held: Callable[..., Held]) -> None:
     button(lead, "class.play.on").click()
     ada.get_by_role("button", name="n2", exact=True).click()
     expect(ada.get_by_role("heading", name="You are n2")).to_be_visible()
-    expect(wall.locator('.label[data-label-of="n2"]')).to_contain_text("Ada")
+    expect(wall.locator("#stage svg text", has_text="Ada")).to_contain_text("account A")  # which n2 keeps
     late = taught.phone("Bob")
     lead.locator(".pace-word", has_text="200×").wait_for()
     taught.does("set speed 1/100", "request c1 transfer 10")
