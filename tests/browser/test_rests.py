@@ -48,7 +48,7 @@ def test_all_that_have_stored_a_write_are_drawn_with_it(open_page: OpenPage, ser
     page = open_page(address_of(served, "one-or-many/grow"), motion="reduce")
     assert play(page, "n4 n5 @n1 @n2 write") == "won"
     for name in ("n3", "n4", "n5"):
-        expect(page.locator(f'[data-label-of="{name}"]')).to_contain_text("y=9")
+        expect(page.locator(f'[data-server="{name}"] .cell')).to_contain_text("y=9")
 
 
 @pytest.mark.slow

@@ -25,7 +25,7 @@ export function roleAt(ctx, view, id, state = view.nodes[id].services[ctx.lens.s
  * @param {Ctx['lens']} lens @param {import('../../types.js').Fields} state */
 export function standingOf(lens, state) {
   const standing = lens.standing(state);
-  return standing === 'leads' && lens.isLeaderless ? 'holds' : standing;
+  return standing === 'leads' && lens.isLeaderless ? 'follows' : standing;
 }
 
 /** Returns the row with the fields of its heading added.

@@ -28,8 +28,8 @@ export function speakerOf(flights, worded, {state}) {
   );
 }
 
-/** The label of a flight, at the first place on or beside its route where it covers nothing. Without such a place there is no
- * label.
+/** The label of a flight, at the first place on or beside its route where it covers nothing. Without such a place, it stands
+ * at the picture's edge.
  * @param {Ctx} ctx @param {Flight} speaker @param {Flight[]} flights @param {Box[]} taken @param {Pick<Air, 'timing'|'layout'>} air
  * @returns {Words|undefined} */
 export function wordsOf(ctx, speaker, flights, taken, {timing, layout}) {
@@ -62,7 +62,19 @@ export function wordsOf(ctx, speaker, flights, taken, {timing, layout}) {
   const boxes = shifts.flatMap(([dx, dy]) => points.map(({x, y}) => boxAround({x: x + dx, y: y + dy}, width, height)));
   const box = text ? boxes.find(isFree) : undefined;
   const isPlain = speaker.tone === 'muted' || speaker.tone === 'node' || speaker.cargo;
-  return box && {text, size, box, tone: isPlain ? 'ink' : /** @type {Tone} */ (speaker.tone)};
+  const tone = isPlain ? 'ink' : /** @type {Tone} */ (speaker.tone);
+  if (box || !text) return box && {text, size, box, tone};
+  return atEdge({text: `${speaker.m.src} → ${speaker.m.dst}: ${text}`, size, tone}, isFree, layout);
+}
+
+/** A label in a free corner of the picture, if there is one.
+ * @param {Omit<Words, 'box'>} words @param {(box: Box) => boolean} isFree @param {Air['layout']} layout @returns {Words|undefined} */
+function atEdge(words, isFree, layout) {
+  const [width, height] = [widthOf(words.text, words.size) + 0.6 * words.size, 1.35 * words.size];
+  const xs = [width / 2 + 1, layout.width - width / 2 - 1];
+  const ys = [layout.height - height / 2 - 1, height / 2 + 1];
+  const box = ys.flatMap(y => xs.map(x => boxAround({x, y}, width, height))).find(isFree);
+  return box && {...words, box};
 }
 
 /** @param {Ctx} ctx @param {Flight} flight */

@@ -141,6 +141,7 @@ export class NodeFigure {
     const small = Math.max(MIN_TYPE_PX, SMALL_EM * words.type);
     if (down && !role && textWidth(roleText, small) <= words.room) return words.draw([roleText], small);
     if (roleText && !role && words.label?.lines === 2) return words.draw(words.wrap(roleText));
+    if (this.box?.alone && value && !state && !role) return words.draw(words.wrap(value));
     // Where a lesson shows nothing but values, they are what one looks at.
     const isLarge =
       !eraText &&

@@ -14,12 +14,25 @@ const OF_NETWORK = ['partition', 'cut', 'mend', 'heal'];
 /** @param {string[]} commands */
 const networkVerbs = commands => OF_NETWORK.filter(verb => commands.some(it => it.split(' ')[0] === verb));
 
-/** A label stands under its disc, and stays within the frame.
- * @param {HTMLElement} outline @param {{left: number, width: number}} disc @param {number} frameWidth */
-function keepLabelInside(outline, {left, width}, frameWidth) {
-  const label = /** @type {HTMLElement} */ (outline.firstChild);
-  const [half, middle] = [label.offsetWidth / 2, left + width / 2];
-  label.style.marginLeft = `${Math.max(half, Math.min(middle, frameWidth - half)) - middle}px`;
+/** @param {DOMRect} a @param {DOMRect} b @returns {number} the area that they share */
+const overlap = (a, b) =>
+  Math.max(0, Math.min(a.right, b.right) - Math.max(a.left, b.left)) *
+  Math.max(0, Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top));
+
+/** Puts a label under its disc, or beside or over it if it covers less there. It stays within the frame.
+ * @param {HTMLElement} label @param {DOMRect} disc @param {DOMRect} frame @param {DOMRect[]} taken the picture's texts and discs */
+function placeLabel(label, disc, frame, taken) {
+  const {offsetWidth: width, offsetHeight: height} = label;
+  const [left, top] = [disc.left + (disc.width - width) / 2, disc.top + (disc.height - height) / 2];
+  const places = [
+    [left, disc.bottom - height / 4],
+    [disc.left - width - 4, top],
+    [disc.right + 4, top],
+    [left, disc.top - 0.75 * height],
+  ].map(([x, y]) => new DOMRect(Math.max(frame.left, Math.min(x, frame.right - width)), y, width, height));
+  const covered = places.map(place => taken.reduce((sum, it) => sum + overlap(place, it), 0));
+  const best = places[covered.indexOf(Math.min(...covered))];
+  Object.assign(label.style, {left: `${best.left - disc.left}px`, top: `${best.top - disc.top}px`});
 }
 
 class Plans {
@@ -76,6 +89,12 @@ class Plans {
     return verb || (!ctx.hands?.isOffered && markOf(ctx, id) === 'timer' ? 'timer' : '');
   }
 
+  /** Where the stages have texts, and discs other than this one. @param {Element} disc */
+  takenBesides(disc) {
+    const all = [...this.stages.root.querySelectorAll('svg text, svg .body')];
+    return all.filter(el => el !== disc).map(el => el.getBoundingClientRect());
+  }
+
   /** @param {Element[]} figures */
   drawMachines(figures) {
     const {ctx, outlines, root} = this;
@@ -84,16 +103,21 @@ class Plans {
       const verb = this.planOf(figure.getAttribute('data-node') ?? '');
       const disc = verb && (figure.querySelector('.body') ?? figure.querySelector('circle'));
       if (!disc || !ctx.i18n.has(`hands.plan.${verb}`)) continue;
-      const [{left, top, width, height}, frame] = [disc, root].map(el => el.getBoundingClientRect());
+      const [seen, frame] = [disc, root].map(el => el.getBoundingClientRect());
+      const {left, top, width, height} = seen;
       if (!width) continue;
       const outline =
         outlines.get(disc) ?? root.appendChild(h('div', {class: 'plan'}, [h('span', {class: 'plan-label'})]));
       outlines.set(disc, outline);
       unused.delete(disc);
-      text(outline.firstChild, ctx.i18n.t(`hands.plan.${verb}`));
+      const label = /** @type {HTMLElement} */ (outline.firstChild);
+      text(label, ctx.i18n.t(`hands.plan.${verb}`));
       const box = {left: left - frame.left, top: top - frame.top, width, height};
+      const key = JSON.stringify([box, label.textContent, ctx.playhead.shown.seq]);
+      if (outline.dataset.placed === key) continue;
+      outline.dataset.placed = key;
       for (const [name, px] of Object.entries(box)) outline.style.setProperty(name, `${px}px`);
-      keepLabelInside(outline, box, frame.width);
+      placeLabel(label, seen, frame, this.takenBesides(disc));
     }
     for (const disc of unused) {
       outlines.get(disc)?.remove();
