@@ -2,28 +2,21 @@
 
 from __future__ import annotations
 
-import math
-
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import PHONE, WIDE, OpenPage, Room
+from tests.browser.conftest import PHONE, WIDE, OpenPage
+from tests.browser.hands import GO_ON
 from tests.browser.lasting import room_at
-from tests.browser.pages import at_rest, choose
+from tests.browser.pages import choose, text_of
+from tests.browser.test_room import commands
 from tests.serving import Served
 
 
 def circle(page: Page, node: str) -> tuple[float, float, float]:
-    box = page.locator(f'[data-node="{node}"] .border').bounding_box()
+    box = page.locator(f'.node[data-node="{node}"] .body').bounding_box()
     assert box
     return box["x"] + box["width"] / 2, box["y"] + box["height"] / 2, box["width"] / 2
-
-
-def show_ring(page: Page) -> None:
-    """With *Details*, a phone has room for the ring or the board, and begins with the board."""
-    page.locator(".stage-swap").click()
-    expect(page.locator(".board-alone")).to_have_count(0)
-    at_rest(page, "document.querySelector('.node[data-node=n2]').getBoundingClientRect()")
 
 
 @pytest.mark.slow
@@ -32,26 +25,18 @@ def test_a_message_that_has_just_left_can_be_clicked_beside_its_node(
     open_page: OpenPage, served: Served, size: tuple[int, int]
 ) -> None:
     page = open_page(room_at(served, 597).driver, size)  # n1 has sent its heartbeats 1 ms ago
-    if size == PHONE:
-        show_ring(page)
-    x, y, r = circle(page, "n1")
-    to_x, to_y, _ = circle(page, "n2")
-    way = math.hypot(to_x - x, to_y - y)
-    beside = (r + 26) / way  # a dot sets out clear of its sender
-    page.mouse.click(x + (to_x - x) * beside, y + (to_y - y) * beside)
+    page.locator(GO_ON).wait_for()
+    dot = page.locator(".flights [data-message]").first.bounding_box()
+    assert dot
+    page.mouse.click(dot["x"] + dot["width"] / 2, dot["y"] + dot["height"] / 2, button="right")
     expect(page.locator('.menu [data-action^="message."]').first).to_be_visible()
     page.keyboard.press("Escape")
-    page.mouse.click(x, y, button="right")
+    page.mouse.click(*circle(page, "n1")[:2], button="right")
     expect(page.locator('.menu [data-action^="node."]').first).to_be_visible()
 
 
-def commands(served: Served, room: Room) -> list[str]:
-    """Those that people have given on the room's own branch."""
-    return [text for _, _, text in served.hub.rooms[room.id].tree.current.timeline.journal]
-
-
 def test_one_click_crashes_a_node_and_one_restarts_it(open_page: OpenPage, served: Served) -> None:
-    room = room_at(served, 600)
+    room = room_at(served, 600, playing=True)
     page = open_page(room.driver)
     crashed = page.locator(".node.crashed")
     page.mouse.click(*circle(page, "n2")[:2])
@@ -62,7 +47,7 @@ def test_one_click_crashes_a_node_and_one_restarts_it(open_page: OpenPage, serve
     page.mouse.click(*circle(page, "n2")[:2])
     expect(crashed).to_have_count(2)
     expect(page.locator(".menu")).to_have_count(0)
-    assert commands(served, room) == ["crash n2", "crash n3", "crash n4", "restart n2"]
+    assert commands(room) == ["crash n2", "crash n3", "crash n4", "restart n2"]
 
 
 @pytest.mark.slow
@@ -71,7 +56,7 @@ def test_a_visitors_click_crashes_a_node_in_a_private_branch(open_page: OpenPage
     page = open_page(room.viewer)
     page.mouse.click(*circle(page, "n2")[:2])
     expect(page.locator('.crashed[data-node="n2"]')).to_be_visible()
-    assert commands(served, room) == []
+    assert commands(room) == []
 
 
 @pytest.mark.ci
@@ -79,9 +64,9 @@ def test_a_visitors_menu_acts_on_a_private_branch(open_page: OpenPage, served: S
     room = room_at(served, 600)
     page = open_page(room.viewer)
     page.mouse.click(*circle(page, "n2")[:2], button="right")
-    choose(page, "Crash", exact=True)
+    choose(page, text_of("actions.crash"), exact=True)
     expect(page.locator('.crashed[data-node="n2"]')).to_be_visible()
-    assert commands(served, room) == []
+    assert commands(room) == []
 
 
 @pytest.mark.slow
@@ -95,7 +80,7 @@ def test_the_button_on_a_node_opens_a_menu_that_leaves_it_free(
         x, y, r = circle(page, node)
         page.mouse.move(x, y)
         if size == WIDE:
-            page.get_by_role("button", name=f"Menu of {node}").click()
+            page.get_by_role("button", name=text_of("stage.node.menu", node=node)).click()
         else:
             page.mouse.click(x, y, button="right")
         page.locator(".menu-more").click()
@@ -105,19 +90,18 @@ def test_the_button_on_a_node_opens_a_menu_that_leaves_it_free(
         apart_y = max(menu["y"] - y, y - menu["y"] - menu["height"])
         assert max(apart_x, apart_y) >= r, node
         page.keyboard.press("Escape")
-    assert commands(served, room) == []
+    assert commands(room) == []
 
 
 @pytest.mark.slow
 def test_a_nodes_menu_cuts_a_single_link(open_page: OpenPage, served: Served) -> None:
     room = room_at(served, 600)
     page = open_page(room.driver, PHONE)
-    show_ring(page)
     page.mouse.click(*circle(page, "n2")[:2], button="right")
     expect(page.locator(".menu-title")).to_have_text("n2")  # a role would go stale while it is open
     page.locator(".menu-more").click()
     peers = page.locator('.menu [data-action="link.cutBoth"]')
     expect(peers).to_have_text(["n1", "n3", "n4", "n5"])
     peers.nth(2).click()
-    page.locator(".links .stop").wait_for()
-    assert commands(served, room) == ["cut n2 -- n4"]
+    page.locator(".cut-link").first.wait_for()
+    assert commands(room) == ["cut n2 -- n4"]
