@@ -90,7 +90,7 @@ def test_the_reader_keeps_the_place_in_a_growing_log(open_page: OpenPage, served
 
 @pytest.mark.slow
 def test_without_room_for_the_board_the_table_itself_is_shown(open_page: OpenPage, served: Served) -> None:
-    page = open_page(with_writes(served, 1).driver, size=(280, 600))
+    page = open_page(with_writes(served, 1).driver, size=(280, 600), script=DETAILS_ON)
     expect(page.locator(".board .card")).to_have_count(0)
     cell = enter(page, "Control+End", "ArrowUp", "ArrowLeft", "ArrowLeft")
     expect(cell).to_contain_text("x=0", use_inner_text=False)

@@ -1,16 +1,20 @@
 """A "what if" becomes a question: for a class, and for somebody alone."""
 
+import re
+
 import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import Room
 from tests.browser.hands import Hands
-from tests.browser.held import CONTEXT, PLAYHEAD, crash, on_lesson, on_room, tell_to_the_end
+from tests.browser.held import CONTEXT, PLAYHEAD, crash, on_lesson, on_room, skip_prediction, tell_to_the_end
 from tests.browser.pages import (
     choose,
     from_menu,
     large_button,
+    like,
     skip_to_result,
+    switch_details,
     text_of,
 )
 from tests.browser.sizes import LAPTOP, viewport
@@ -25,6 +29,34 @@ CONTROLS = """() => [...document.querySelectorAll('a[href], button, input, selec
 
 def quieten(lead):
     lead.set_viewport_size(viewport(LAPTOP))
+
+
+def begun(open_page, room, **options):
+    """Return a class on this room, whose desk has left the lobby."""
+    held = on_room(open_page, room, **options)
+    held.begin()
+    return held
+
+
+def crash_before_first_sentence(lead, node):
+    """Only *Details* has the cluster beside the lobby. The detour then goes on in the ring."""
+    switch_details(lead)
+    lead.locator(".stage-svg:not(.ring-picture) .node").first.wait_for()
+    crash(lead, node)
+    switch_details(lead)
+    lead.locator(".ring-picture .node").first.wait_for()
+    lead.evaluate("document.activeElement.blur()")  # a clicker's keys do not work in the menu
+
+
+def press(lead, *keys):
+    """Press the desk's forward button each time that it has the next of these texts."""
+    for key in keys:
+        lead.locator(".k-next").get_by_role("button", name=text_of(key), exact=True).click()
+
+
+def predict_and_reveal(lead):
+    """Nobody answers."""
+    press(lead, "class.predict.ask", "class.step.votes", "class.step.anyway")
 
 
 def expect_quiet(lead):
@@ -103,8 +135,8 @@ def test_a_predicted_election_is_shown_though_the_lessons_timers_are_long(open_p
     expect(lead.locator(".k-caption")).to_contain_text("The logs are equal")
     expect(lead.locator(".node.leads")).to_have_count(1)
     crash(lead, "n1")
-    for name in (text_of("class.predict.ask"), text_of("class.ask.reveal"), text_of("story.go")):
-        lead.get_by_role("button", name=name, exact=True).first.click()
+    press(lead, "class.predict.ask", "class.step.votes")
+    tell_to_the_end(lead)
     expect(lead.locator(".node.leads:not(.crashed)")).to_have_count(1)
 
 
@@ -122,24 +154,21 @@ def test_a_predicted_election_is_shown_though_the_lessons_timers_are_long(open_p
 def test_a_detour_is_about_the_lessons_open_request(open_page, served, step, victim, question, ending):
     held = on_lesson(open_page, served, *step.split("/"))
     lead = held.lead
-    expect(lead.locator("#k-lesson")).to_be_visible()
-    crash(lead, victim)
+    crash_before_first_sentence(lead, victim)
     lead.get_by_role("button", name=text_of("class.predict.ask")).first.click()
     expect(lead.locator(".k-question")).to_contain_text(question)
-    lead.get_by_role("button", name=text_of("class.ask.reveal")).first.click()
-    skip_to_result(lead)
+    press(lead, "class.step.votes")
+    tell_to_the_end(lead)
     expect(lead.locator(".caption-words:visible")).to_contain_text(ending)
 
 
 @pytest.mark.slow
 def test_a_crashed_leaders_answer_was_sent_before_the_crash(open_page, served):
     lead = on_lesson(open_page, served, "raft-replication", "answer").lead
-    expect(lead.locator("#k-lesson")).to_be_visible()
-    crash(lead, "n1")
-    for name in (text_of("class.predict.ask"), text_of("class.ask.reveal"), text_of("story.go")):
-        lead.get_by_role("button", name=name, exact=True).first.click()
+    crash_before_first_sentence(lead, "n1")
+    press(lead, "class.predict.ask", "class.step.votes", "story.go")
     expect(lead.locator(".caption-words:visible")).to_contain_text("still in flight")
-    lead.get_by_role("button", name=text_of("story.go"), exact=True).first.click()
+    press(lead, "story.go")
     expect(lead.locator(".caption-words:visible")).to_contain_text("sent its answer before it crashed")
 
 
@@ -152,7 +181,7 @@ def seen(page, *selectors):
 
 @pytest.mark.slow
 def test_a_prediction_shows_its_question_then_its_story_then_its_reason(open_page, served):
-    held = on_room(open_page, Room(served, services=["2pc"]))
+    held = begun(open_page, Room(served, services=["2pc"]))
     lead, wall, ada = held.lead, held.projector(), held.phone("Ada")
     parts = (".k-given", ".k-why", ".caption-words")
     crash(lead, "n2")
@@ -165,7 +194,7 @@ def test_a_prediction_shows_its_question_then_its_story_then_its_reason(open_pag
     ada.get_by_role("button", name="Yes").click()
     expect(ada.locator(".k-own")).to_be_visible()
     assert ada.locator("#stage").bounding_box() == pytest.approx(asked_about, abs=3)
-    lead.get_by_role("button", name=text_of("class.ask.reveal"), exact=True).click()
+    press(lead, "class.step.votes")
     expect(ada.locator(".k-tally")).to_be_visible()
     lead.keyboard.press("PageDown")
     expect(wall.locator(".caption-words:visible")).to_contain_text("A transfer needs every participant")
@@ -180,29 +209,29 @@ def test_a_prediction_shows_its_question_then_its_story_then_its_reason(open_pag
 
 @pytest.mark.slow
 def test_the_sides_are_counted_only_after_the_vote(open_page, served):
-    held = on_room(open_page, Room(served, services=["raft"]))
+    held = begun(open_page, Room(served, services=["raft"]))
     lead, wall, ada = held.lead, held.projector(), held.phone("Ada")
     counts = wall.locator(".wall-sides, .label-majority")
     large_button(lead, "cut").click()
     expect(wall.locator(".caption-words:visible")).to_contain_text("partition")
-    expect(counts).to_be_empty()  # they would give the answer away
-    expect(ada.locator(".board-text")).to_contain_text(text_of("actions.partition"))
+    expect(counts.filter(has_text=re.compile(r"\d"))).to_have_count(0)  # they would give the answer away
+    expect(ada.locator(".board-text")).to_contain_text(text_of("stage.table.sides"), use_inner_text=False)
     expect(ada.locator(".label-majority")).to_have_count(0)
     lead.get_by_role("button", name=text_of("class.predict.ask")).first.click()
     expect(wall.locator(".k-eyebrow")).to_have_text(text_of("class.prediction"))
-    expect(counts).to_be_empty()
+    expect(counts.filter(has_text=re.compile(r"\d"))).to_have_count(0)
 
     ada.get_by_role("button", name=text_of("predict.choice.no-leader")).click()
     expect(lead.locator(".k-count")).to_contain_text("1 of 1")
-    lead.get_by_role("button", name=text_of("class.ask.reveal"), exact=True).click()
-    expect(counts).to_contain_text("3 of 5")
+    press(lead, "class.step.votes")
+    expect(counts).to_contain_text(["3 of 5"])
 
 
 @pytest.mark.slow
 def test_a_small_phone_shows_the_logs_beside_a_question(open_page, served):
     room = Room(served, services=["raft"])
     room.command("partition n5 | n1 n2 n3 n4")
-    held = on_room(open_page, room, after=1_000_000)
+    held = begun(open_page, room, after=1_000_000)
     lead, ada = held.lead, held.phone("Ada")
     ada.set_viewport_size({"width": 360, "height": 540})
     crash(lead, "n2")
@@ -215,7 +244,7 @@ def test_a_small_phone_shows_the_logs_beside_a_question(open_page, served):
 
 @pytest.mark.slow
 def test_a_duel_says_who_wants_which_value(open_page, served):
-    held = on_room(open_page, Room(served, services=["paxos"]))
+    held = begun(open_page, Room(served, services=["paxos"]))
     held.lead.get_by_role("button", name=text_of("invitation.duel")).click()
     held.lead.get_by_role("button", name=text_of("class.predict.ask")).first.click()
     expect(held.lead.locator(".k-question")).to_have_text(
@@ -228,13 +257,12 @@ def test_a_detour_leaves_comments_to_its_sentences_unless_details_are_on(open_pa
     held = on_lesson(open_page, served, "paxos-parliament", "promise")
     lead = held.lead
     picture = lead.locator("#stage .stage-svg")
-    expect(lead.locator("#k-lesson")).to_be_visible()
-    crash(lead, "n2")
+    crash_before_first_sentence(lead, "n2")
     expect(lead.locator(".caption-words:visible")).to_contain_text("n2, n5 are down")
-    expect(picture).to_contain_text("n1 wants blue")
-    quieten(lead)
-    expect(picture).not_to_contain_text("n1 wants blue")
     expect(picture).to_contain_text("promised")
+    expect(picture).not_to_contain_text(like("board.paxos.wants"))
+    switch_details(lead)
+    expect(picture).to_contain_text(like("board.paxos.wants", node="n1", wanted="blue"))
 
 
 @pytest.mark.slow
@@ -242,28 +270,21 @@ def test_a_detour_counts_a_candidates_votes_once(open_page, served):
     room = Room(served)
     made = served.make(protocol="raft", time=1_000_000)
     room.id, room.token = made["id"], made["token"]
-    held = on_room(open_page, room)
+    held = begun(open_page, room)
     lead, wall = held.lead, held.projector()
     large_button(lead, "crash-leader").click()
     expect(lead.get_by_role("button", name=text_of("class.predict.ask")).first).to_be_visible()
-    lead.locator('[data-action="story.go"]').click()
-    expect(lead.locator("#stage .stage-svg")).to_contain_text("has 1 vote")  # with Details
+    skip_prediction(lead)
+    expect(lead.locator("#stage .rim")).to_have_attribute("data-votes", "1")
     expect(wall.locator("#stage .rim")).to_have_attribute("data-votes", "1")
     expect(wall.locator("#stage .stage-svg")).not_to_contain_text("has 1 vote")
 
 
-def predict_and_reveal(lead):
-    """Nobody answers."""
-    for name in (text_of("class.predict.ask"), text_of("class.step.votes"), text_of("class.step.anyway")):
-        lead.locator(".k-next").get_by_role("button", name=name).click()
-
-
 @pytest.mark.slow
 def test_a_missed_prediction_is_kept_with_its_reason(open_page, served):
-    held = on_room(open_page, Room(served, services=["2pc"]))
+    held = begun(open_page, Room(served, services=["2pc"]))
     lead, ada = held.lead, held.phone("Ada")
     quieten(lead)
-    lead.get_by_role("button", name=text_of("class.begin"), exact=True).click()
     crash(lead, "n2")
     predict_and_reveal(lead)
     lead.get_by_role("button", name=text_of("class.end")).click()
@@ -275,7 +296,12 @@ def test_a_missed_prediction_is_kept_with_its_reason(open_page, served):
 def test_a_restarted_coordinator_shows_what_it_had_saved(open_page, served):
     held = on_lesson(open_page, served, "two-phases", "commit")
     lead, wall = held.lead, held.projector()
-    expect(wall.locator("#stage svg").get_by_text("writing")).to_be_visible()
+    switch_details(lead)  # only the board shows a write to disk that is under way
+    writing, undecided = (
+        lead.locator("#stage svg").get_by_text(text_of(f"board.commit.saved.{it}"))
+        for it in ("writing", "undecided")
+    )
+    expect(writing).to_be_visible()
     crash(lead, "n1")
     expect(lead.get_by_role("button", name=text_of("class.predict.ask")).first).to_be_visible()
     Hands(lead).stop()
@@ -283,8 +309,9 @@ def test_a_restarted_coordinator_shows_what_it_had_saved(open_page, served):
     lead.keyboard.press("PageDown")
     expect(wall.locator(".k-question")).to_contain_text("n1 has just restarted.")
     expect(wall.locator('[data-node="n1"].crashed')).to_have_count(0)
-    expect(wall.locator("#stage svg").get_by_text("writing")).to_have_count(0)
-    expect(wall.locator("#stage svg").get_by_text("no decision")).to_be_visible()
+    expect(writing).to_have_count(0)
+    expect(undecided).to_be_visible()
+    expect(wall.locator('[data-server="n1"] .cell')).to_contain_text(text_of("shelf.commit.cause.no-record"))
 
 
 def tell_to_propose(lead, node, value):
@@ -325,10 +352,9 @@ def test_the_ballot_that_was_asked_about_is_played_next(open_page, served):
 @pytest.mark.slow
 @pytest.mark.parametrize("way", ["clicker", "tab"])
 def test_a_prediction_leaves_after_its_story_or_with_its_protocol(open_page, served, way):
-    held = on_room(open_page, Room(served, services=["2pc", "raft"]))
+    held = begun(open_page, Room(served, services=["2pc", "raft"]))
     lead, ada = held.lead, held.phone("Ada")
     quieten(lead)
-    lead.get_by_role("button", name=text_of("class.begin"), exact=True).click()
     crash(lead, "n2")
     predict_and_reveal(lead)
     expect(ada.locator(".k-tally")).to_be_visible()
@@ -344,7 +370,7 @@ def test_a_prediction_leaves_after_its_story_or_with_its_protocol(open_page, ser
 
 @pytest.mark.slow
 def test_another_protocols_tab_does_not_end_a_vote(open_page, served):
-    lead = on_room(open_page, Room(served, services=["2pc", "raft"])).lead
+    lead = begun(open_page, Room(served, services=["2pc", "raft"])).lead
     crash(lead, "n2")
     lead.get_by_role("button", name=text_of("class.predict.ask")).first.click()
     expect(lead.locator(".k-question")).to_be_visible()
@@ -355,10 +381,9 @@ def test_another_protocols_tab_does_not_end_a_vote(open_page, served):
 
 @pytest.mark.slow
 def test_wall_and_phone_name_the_protocol_that_the_lead_shows(open_page, served):
-    held = on_room(open_page, Room(served, services=["2pc", "raft"]))
+    held = begun(open_page, Room(served, services=["2pc", "raft"]))
     wall, ada = held.projector(), held.phone("Ada", script=LISTENING)
-    for name in (text_of("class.begin"), "Raft"):
-        held.lead.get_by_role("button", name=name, exact=True).click()
+    held.lead.get_by_role("button", name="Raft", exact=True).click()
     expect(wall.locator(".stage-name:visible")).to_have_text("Raft")
     expect(ada.locator("#where")).to_have_text("Raft")
     wait_to_hear(ada, "Raft")
@@ -366,8 +391,7 @@ def test_wall_and_phone_name_the_protocol_that_the_lead_shows(open_page, served)
 
 @pytest.mark.slow
 def test_the_quiet_desks_protocols_are_in_sight_and_stay_put_under_the_pointer(open_page, served):
-    lead = on_room(open_page, Room(served, services=["2pc", "raft"])).lead
-    lead.get_by_role("button", name=text_of("class.begin"), exact=True).click()
+    lead = begun(open_page, Room(served, services=["2pc", "raft"])).lead
     quieten(lead)
     raft = lead.get_by_role("button", name="Raft", exact=True)
     expect(lead.locator("body.quiet-desk")).to_be_attached()
@@ -382,9 +406,8 @@ def test_the_quiet_desks_protocols_are_in_sight_and_stay_put_under_the_pointer(o
 def test_a_question_about_a_new_transfer_does_not_show_the_outcome_of_the_last(open_page, served):
     room = Room(served, services=["2pc"])
     room.command("request c1 transfer 1000")
-    lead = on_room(open_page, room).lead
+    lead = begun(open_page, room).lead
     quieten(lead)
-    lead.get_by_role("button", name=text_of("class.begin"), exact=True).click()
     picture = lead.locator("#stage .stage-svg")
     expect(picture).to_contain_text("committed")
     large_button(lead, "crash-after-votes").click()
@@ -402,9 +425,10 @@ def test_a_dropped_vote_is_predicted_and_told_press_by_press(open_page, served):
     held.play_at_reading_pace()
     quieten(lead)
     lead.keyboard.press("PageDown")
-    expect(lead.locator(".k-caption")).to_contain_text("Only then does it vote yes")
+    expect(lead.locator(".k-caption")).to_contain_text("vote yes")
     held.together(lead)
     votes = f"Object.entries({PLAYHEAD}.shown.view.messages).filter(([, m]) => m.src === 'n3')"
+    lead.wait_for_function(f"() => {votes}.length")
     lead.evaluate(f"{CONTEXT}.actions.run('message.drop', {votes}[0][0])")
     expect(caption).to_have_text("A message from n3 to n1 is lost.")
     predict_and_reveal(lead)
@@ -419,7 +443,7 @@ def test_a_dropped_vote_is_predicted_and_told_press_by_press(open_page, served):
 
 @pytest.mark.slow
 def test_an_order_from_a_servers_menu_is_predicted(open_page, served):
-    lead = on_room(open_page, Room(served, services=["paxos"])).lead
+    lead = begun(open_page, Room(served, services=["paxos"])).lead
     tell_to_propose(lead, "n5", "green")
     lead.get_by_role("button", name=text_of("class.predict.ask")).first.click()
     expect(lead.locator(".k-question")).to_have_text("Paxos: n5 wants green. Which value can be chosen?")
@@ -431,9 +455,8 @@ def test_nothing_is_predicted_while_a_link_loses_messages(open_page, served, los
     room = Room(served, services=["2pc"])
     for text in ("link n1 -- n3 loss 1", f"link n1 -- n3 loss {loss}"):
         room.command(text)
-    lead = on_room(open_page, room).lead
+    lead = begun(open_page, room).lead
     quieten(lead)
-    lead.get_by_role("button", name=text_of("class.begin"), exact=True).click()
     crash(lead, "n2")
     expect(lead.locator(".k-next .primary")).to_have_text(
         text_of("class.predict.ask") if loss == "0" else text_of("story.go")
@@ -442,11 +465,10 @@ def test_nothing_is_predicted_while_a_link_loses_messages(open_page, served, los
 
 @pytest.mark.slow
 def test_a_press_does_not_reveal_a_question_while_the_phones_are_away(open_page, served):
-    held = on_room(open_page, Room(served, services=["2pc"]))
+    held = begun(open_page, Room(served, services=["2pc"]))
     lead = held.lead
     held.cut_off(held.phone("Ada"))
     quieten(lead)
-    lead.get_by_role("button", name=text_of("class.begin"), exact=True).click()
     crash(lead, "n2")
     expect(lead.get_by_text("0 here")).to_be_attached()
     predict_and_reveal(lead)
