@@ -92,10 +92,8 @@ def test_no_line_of_a_caption_begins_with_a_full_stop() -> None:
     assert [line[0].text for line in lines] == ["甲", "丁"]
 
 
-def test_a_disc_of_paxos_has_the_colour_of_its_accepted_value() -> None:
-    svg = draw_picture(Lessons(), StillAddress(lesson="paxos-safe"), "en", "light", "svg")
-    discs = fromstring(svg).iter(f"{SVG}circle")
-    assert len({it.get("color") for it in discs if it.get("fill") == "currentColor"}) == 2
+def test_a_preview_of_paxos_shows_each_accepted_value() -> None:
+    assert {"1.n1 red", "2.n3 blue"} <= set(preview_of(lesson="paxos-safe", moment="rule"))
 
 
 def test_themes_and_sizes() -> None:
@@ -282,7 +280,7 @@ def test_a_preview_has_the_whole_figure_in_large_type() -> None:
 
 def test_beside_a_question_a_preview_shows_the_cells_and_no_conclusion() -> None:
     asked = preview_of(lesson="raft-replication", moment="answer")
-    assert {"leader · term 1", "x=5"} <= set(asked)
+    assert {"n1", "x=5"} <= set(asked)
     assert not [it for it in asked if re.search(r"^committed$|^\d of 5|^Write x=5", it)]
 
 
@@ -290,9 +288,7 @@ def test_a_preview_of_a_first_lesson_has_no_terms_or_logs() -> None:
     assert not [it for it in preview_of(lesson="one-or-many") if re.match(r"(term|index) \d", it)]
 
 
-@pytest.mark.parametrize(
-    ("lesson", "heads"), [("the-shop", [1, 1, 0, 0]), ("raft-replication", [0, 0, 0, 1])]
-)
+@pytest.mark.parametrize(("lesson", "heads"), [("the-shop", [1, 1, 0, 0]), ("two-phases", [0, 0, 0, 1])])
 def test_clients_have_the_faces_of_the_shop(lesson: str, heads: list[int]) -> None:
     svg = draw_picture(Lessons(), StillAddress(lesson), "en", "light", "svg").decode()
     skins = [svg.count(f'fill="{colour}"') for colour in SKINS]

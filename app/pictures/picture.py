@@ -83,6 +83,8 @@ class Moment(NamedTuple):
     """Those of the clients, as a lesson's step has them."""
     topics: Sequence[str] | None = None
     """The side facts of a lesson's step. With them, it is drawn as a step is."""
+    named: Sequence[Sequence[Any]] = ()
+    """What the step's sentence points at, as pairs of a kind and names."""
 
 
 class Drawing(NamedTuple):

@@ -148,8 +148,11 @@ def _of_lesson(lessons: Lessons, name: str, step: str) -> Still:
     steps = lesson_as_json(run)["steps"]
     if step:
         run.lesson.step(step)
-    told = next((it for it in steps if it["id"] == step), steps[len(steps) // 2])
-    asks = bool(told["predict"] and told["predict"]["question"]["en"])
+    # A question is true of its step's first moment, whereas a caption may tell what is still to happen.
+    questions = [it for it in steps if it["predict"] and it["predict"]["question"]["en"]]
+    usual = questions or steps
+    told = next((it for it in steps if it["id"] == step), usual[len(usual) // 2])
+    asks = told in questions
     still = _still_at(run, told, told["start"], told["predict"]["question"] if asks else told["caption"])
     return still._replace(moment=still.moment._replace(asks=asks))
 
@@ -171,6 +174,7 @@ def _still_at(run: Run, told: dict[str, Any], at: dict[str, int], words: dict[st
     moment = Moment(
         recording, sim.seq, told["show"][0], sim.now, told["plain"], told["hide"], fields=told["fields"],
         lanes=told["lanes"], topics=told["topics"],
+        named=[part[1:3] for part in words["en"] if not isinstance(part, str)],
     )  # fmt: skip
     return Still(moment, said, "board" if told["panel"] == "logs" else "ring")
 

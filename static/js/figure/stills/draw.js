@@ -19,7 +19,7 @@ import {colouredWords} from '../stage/wording.js';
 
 /** @import {Ctx} from '../../types.js' */
 /** @import {Makers, Recorded} from './recorded.js' */
-/** @typedef {Recorded & {seq: number, time: number|null, plain: boolean, hide: string[], asks: boolean, lanes: import('../history/client-model.js').Lanes|null, topics: string[]|null, quiet: boolean, details: boolean, scenario: string|null, beat: import('../story/types.js').Narration|null, film: import('./reel.js').Position|null, width: number, height: number, sizes: Record<string, string>}} Asked */
+/** @typedef {Recorded & {seq: number, time: number|null, plain: boolean, hide: string[], asks: boolean, lanes: import('../history/client-model.js').Lanes|null, topics: string[]|null, named: import('../stage/direction.js').Objects, quiet: boolean, details: boolean, scenario: string|null, beat: import('../story/types.js').Narration|null, film: import('./reel.js').Position|null, width: number, height: number, sizes: Record<string, string>}} Asked */
 
 /** @param {Asked} asked @param {Makers} makers @returns {string} JSON: the drawing, and the words */
 export function draw(asked, makers) {
@@ -50,10 +50,12 @@ function direct(ctx, {run, service, plain, quiet, scenario, hide, asks, lanes}) 
   if (asks) ctx.lens = unconcluded(ctx.lens);
 }
 
-/** Outside lessons and rooms, a scenario's last sentence directs the picture, and nothing directs that of any other run.
+/** Returns the direction for a still of the ring: that of a lesson's sentence, or of a scenario's latest sentence. A room's
+ * still and any other run have none.
  * @param {Ctx} ctx @param {Asked} asked @returns {Ctx['direction']} */
-function directionOf(ctx, {run, seq, quiet, topics}) {
-  if (quiet || topics) return ctx.direction;
+function directionOf(ctx, {run, seq, quiet, topics, named}) {
+  if (quiet) return ctx.direction;
+  if (topics) return {focus: [], ...ctx.direction, topics, named, since: seq};
   const lines = linesOfRun(run);
   const line = lines.findLast(it => it.seq <= seq) ?? lines[0];
   return line && directionOfLine(line, run.view);
