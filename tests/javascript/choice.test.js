@@ -17,6 +17,8 @@ for (const [picture, occasion] of [
   ['ring', {pointers: [], hasLogs: false}],
   ['lined', {wantsLines: true}],
   ['ring', {pointers: [], wantsLines: false}],
+  ['ring', {clients: ['c1', 'c2', 'c3'], pointers: [['c1', 'c2'], ['c3']]}],
+  ['details', {clients: ['c1', 'c2', 'c3'], pointers: [['c1', 'c2', 'c3']]}],
   ['details', {servers: 8}],
   ['details', {hasShelves: false}],
   ['details', {wantsDetails: true, wantsLines: true}],

@@ -1,6 +1,7 @@
 /** The clients of a shot: the one that the story is about, and a second one while it has a request of its own. */
 
 import {clientName} from '../../core/words.js';
+import {MOST_CLIENTS} from '../choice.js';
 import {wordsOf} from './shot-servers.js';
 
 /** @import {Asked} from '../../lenses/shared/asked.js' */
@@ -9,7 +10,6 @@ import {wordsOf} from './shot-servers.js';
 /** @import {Scene} from './shot.js' */
 /** @import {Client} from './types.js' */
 
-const MOST_CLIENTS = 2;
 /** A longer form of a request or an answer has no room beside a face. */
 const MOST_CHARS = 20;
 
