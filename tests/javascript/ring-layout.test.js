@@ -106,6 +106,21 @@ test('the client stands beside a server of its own side', () => {
   assert.ok(['n1', 'n2'].includes(Object.keys(layout.seats).at(-1)));
 });
 
+test('two clients on different sides each stand on their own side of the wall', () => {
+  forEachRing((count, room, what) => {
+    const ids = idsOf(count);
+    const clients = ['c1', 'c2'].map(id => ({id, request: [{text: id}], answer: []}));
+    for (const side of subsetsOf(ids).filter(it => it.length && it.length < count)) {
+      const sides = [side, ids.filter(id => !side.includes(id))].map((servers, i) => [...servers, clients[i].id]);
+      const layout = layOut(shotOf(count, {sides, clients}), ...room);
+      const seated = Object.keys(layout.seats);
+      assert.ok(sides[0].includes(seated.at(-1)) && sides[1].includes(seated[0]), `${what}: ${side} cut off`);
+      const [c1, c2] = clients.map(({id}) => layout.clients[id]);
+      if (c1.x === c2.x) assert.ok(c1.y > c2.y && crossingsOf([c1, c2], layout.walls[0]) === 1, what);
+    }
+  });
+});
+
 test('a note is shown, and at its own server', () => {
   forEachRing((count, room, what) => {
     for (const picture of ['ring', 'lined'])

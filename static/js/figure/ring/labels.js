@@ -9,6 +9,7 @@ import {clientLabel, roleLabels} from './roles.js';
 import {routeOf} from './routes.js';
 import {committedLabels, titleLabels} from './ruling.js';
 import {BOLD, LINE_EM, SEMIBOLD, textShape, widthOf} from './text.js';
+import {unwalledCuts} from './walls.js';
 
 /** @import {Label, Placed} from './placing.js' */
 /** @import {Box, Layout, Majority, Shot} from './types.js' */
@@ -114,6 +115,12 @@ const fallenCrownBoxes = ({servers}, {seats}) =>
     .map(({id}) => seats[id])
     .map(({x, y, r}) => boxAround({x: x - r, y: y - r}, r));
 
+/** The boxes of the crosses on cut links. @param {Shot} shot @param {Layout} layout @returns {Box[]} */
+const crossBoxes = (shot, layout) =>
+  unwalledCuts(shot)
+    .map(([from, to]) => routeOf(layout, from, to))
+    .flatMap(route => (route.length ? [boxAround(along(route, 0.5), 0.5 * layout.sizes.disc)] : []));
+
 /** Places all labels. A label with a fixed place may interrupt a wall, and the others avoid walls.
  * @param {Shot} shot @param {Layout} layout */
 function findLabels(shot, layout) {
@@ -132,6 +139,7 @@ function findLabels(shot, layout) {
     layout,
   );
   const walls = layout.walls.flatMap(wall => sampled(wall, 12)).map(point => boxAround(point, 4));
+  const crosses = crossBoxes(shot, layout);
   const free = placeLabels(
     [
       ...(majority ? [majorityLabel(majority, layout)] : []),
@@ -140,11 +148,12 @@ function findLabels(shot, layout) {
       ...waitLabels(shot, layout),
       ...servers.flatMap(server => footLabels(server, layout)),
     ],
-    [...fixed, ...walls, ...anchored.map(({box}) => box)],
+    [...fixed, ...walls, ...crosses, ...anchored.map(({box}) => box)],
     layout,
   );
   const placed = [...anchored, ...free];
-  return {shot, placed, taken: [...fixed, ...fallenCrownBoxes(shot, layout), ...placed.map(({box}) => box)]};
+  const signs = [...fallenCrownBoxes(shot, layout), ...crosses];
+  return {shot, placed, taken: [...fixed, ...signs, ...placed.map(({box}) => box)]};
 }
 
 /** A cache of each frame's labels, because both the drawing and the messages ask for them.

@@ -3,7 +3,7 @@
 import {ringGeometry} from './geometries.js';
 import {rowsLayout} from './rows.js';
 import {cornerSeat, ringSeat} from './seats.js';
-import {bySide, ringOrder, wallsOf} from './walls.js';
+import {areClientsApart, bySide, ringOrder, wallsOf} from './walls.js';
 
 /** @import {Fitted} from './geometries.js' */
 /** @import {Layout, Shot} from './types.js' */
@@ -21,7 +21,9 @@ export function ringLayout(shot, geometry, width, height) {
   const {name, hub, sizes} = geometry;
   const seats = Object.fromEntries(ringOrder(shot).map((it, place) => [it.id, ringSeat(it, place, shot, geometry)]));
   const [top] = Object.values(seats);
-  const clients = Object.fromEntries(shot.clients.map(({id}, place) => [id, cornerSeat(place, top, geometry)]));
+  // On a phone, the lower client is the one next to the last seat.
+  const placed = name === 'phone' && areClientsApart(shot) ? shot.clients.toReversed() : shot.clients;
+  const clients = Object.fromEntries(placed.map(({id}, place) => [id, cornerSeat(place, top, geometry)]));
   return {geometry: name, isLined: false, width, height, hub, sizes, seats, clients, walls: []};
 }
 

@@ -37,11 +37,13 @@ function glow({majority, servers, clients}, layout) {
   ]);
 }
 
-/** A cut link is drawn from its sender up to a cross. @param {[string, string]} link @param {Layout} layout @returns {Shape[]} */
-export function cutLink([from, to], layout) {
+/** A cut link is drawn from its sender up to a cross.
+ * @param {[string, string]} link @param {Layout} layout @param {import('./types.js').Box[]} [words] that interrupt the line
+ * @returns {Shape[]} */
+export function cutLink([from, to], layout, words = []) {
   const route = routeOf(layout, from, to);
   if (!route.length) return [];
-  const line = stroke(part(route, 0, 0.5), 'bad', 1.8, {'stroke-dasharray': '5 6', opacity: 0.7});
+  const line = stroke(pathBehind(part(route, 0, 0.5), words), 'bad', 1.8, {'stroke-dasharray': '5 6', opacity: 0.7});
   const end = at(along(route, 0.5), [cross(0.13 * layout.sizes.disc, 'bad', 2.4)]);
   return [group({key: `${from} ${to}`, class: 'cut-link'}, [line, end])];
 }
@@ -71,7 +73,7 @@ function lines(shot, layout) {
   return layer('lines', [
     shot.isBroken ? rectangle(edge, sizes.disc / 3, 'line broken tone-bad', {key: 'broken', 'stroke-width': 2}) : null,
     ...walls.map((wall, i) => stroke(pathBehind(wall, words), 'bad', 0.09 * sizes.disc, {key: `wall ${i}`, ...dashes})),
-    ...unwalledCuts(shot).flatMap(link => cutLink(link, layout)),
+    ...unwalledCuts(shot).flatMap(link => cutLink(link, layout, words)),
     ...waits,
   ]);
 }

@@ -2,7 +2,7 @@
 
 import {between, curve, distance, mix, part} from './geometry.js';
 
-/** @import {Layout, Point, Seat} from './types.js' */
+/** @import {ClientSeat, Layout, Point, Seat} from './types.js' */
 
 /** A route keeps this far from the discs at its ends, in radii of a disc. */
 const CLEARANCE = 0.3;
@@ -29,12 +29,20 @@ function handleOf(own, other, layout) {
   return between(between(own, other, 1 / 3), between(own, hub, 0.55), isPhone ? 0.2 : 0.62);
 }
 
-/** The control points of a route from a client. The route passes under the client's label. @param {Point} client @param {Seat} server
- * @param {Layout} layout @returns {Point[]} */
-function fromClient(client, server, {hub, seats, sizes, isLined, geometry}) {
+/** The control points of a route from a client. The route passes under the client's label. If another client stands there,
+ * the route begins at the end of the label instead.
+ * @param {ClientSeat} client @param {Seat} server @param {Layout} layout @returns {Point[]} */
+function fromClient(client, server, {hub, seats, clients, sizes, isLined, geometry}) {
   const [top] = Object.values(seats);
   const below = {x: client.x, y: client.y + (geometry === 'phone' ? 3 : 1.8) * sizes.disc};
   if (isLined) return [client, {x: client.x - sizes.disc, y: server.y}, server];
+  if (Object.values(clients).some(({x, y}) => x === client.x && y > client.y)) {
+    const start = {x: client.words.right - 0.5 * sizes.disc, y: client.y};
+    const down = {x: top.x - top.r, y: top.y + 2.5 * sizes.disc};
+    return server === top
+      ? [start, {x: top.x - top.r, y: start.y}, top]
+      : [start, down, {x: hub.x, y: mix(hub.y, server.y, 0.3)}, server];
+  }
   const isNext = server === Object.values(seats).at(-1) && server.y < hub.y && client.x < top.x && !server.isShelfBelow;
   if (isNext) return [client, below, {x: server.x, y: client.y + 0.8 * sizes.disc}, server];
   const beside = {x: mix(client.x, top.x, 0.75), y: top.y + (server === top ? 1 : 0.2) * sizes.disc};

@@ -33,23 +33,32 @@ export function bySide(shot) {
   return [...servers].sort((a, b) => firstOfSide(a) - firstOfSide(b));
 }
 
+/** Whether the two clients are on different sides of a wall. @param {Shot} shot */
+export function areClientsApart(shot) {
+  const [first = -1, second = -1] = shot.clients.map(({id}) => sideOf(shot.sides, id));
+  return hasWalls(shot) && first >= 0 && second >= 0 && first !== second;
+}
+
 /** The servers clockwise from the top. They keep their seats if every side already sits together. The first client stands
- * beside the last seat, so the ring turns until that seat is on the client's side. @param {Shot} shot */
+ * beside the last seat, so the ring turns until that seat is on the client's side. A second client on another side stands
+ * beside the top seat, so the wall must run between those two seats. @param {Shot} shot */
 export function ringOrder(shot) {
   const {servers, sides, clients} = shot;
   if (!hasWalls(shot)) return servers;
   const own = servers.map(({id}) => sideOf(sides, id));
   const changes = own.filter((side, i) => side !== own[(i + 1) % own.length]).length;
   const order = changes <= new Set(own).size ? servers : bySide(shot);
-  const clientSide = clients.length ? sideOf(sides, clients[0].id) : -1;
-  const isAlready = sideOf(sides, order[order.length - 1].id) === clientSide;
-  const turn = isAlready ? 0 : order.findIndex(({id}) => sideOf(sides, id) === clientSide) + 1;
+  const seated = order.map(({id}) => sideOf(sides, id));
+  const [first, second] = clients.map(({id}) => sideOf(sides, id));
+  const turns = [...seated.keys()].filter(top => seated.at(top - 1) === first);
+  const turn = (areClientsApart(shot) ? turns.find(top => seated[top] === second) : undefined) ?? turns[0] ?? 0;
   return [...order.slice(turn), ...order.slice(0, turn)];
 }
 
 /** The piece of a wall that leads out of the ring between two neighbouring servers, from the inside outwards.
- * @param {Seat} a @param {Seat} b the next one clockwise @param {Layout} layout @returns {Point[]} */
-function wayOut(a, b, {seats, hub, sizes, geometry}) {
+ * @param {Seat} a @param {Seat} b the next one clockwise @param {Layout} layout
+ * @param {boolean} partsClients whether it also runs between the two clients @returns {Point[]} */
+function wayOut(a, b, {seats, clients, hub, sizes, geometry}, partsClients) {
   const [top] = Object.values(seats);
   const [upper, lower] = a.y < b.y ? [a, b] : [b, a];
   const gate = between(a, b, 0.5);
@@ -59,7 +68,11 @@ function wayOut(a, b, {seats, hub, sizes, geometry}) {
   }
   if (b === top) {
     const x = top.x - top.r - (geometry === 'phone' ? 0.7 : 2.4) * sizes.disc;
-    return [between(gate, hub, 0.3), {x, y: top.y + top.r}, {x: x - 0.1 * sizes.disc, y: top.y - 1.4 * top.r}];
+    const inner = [between(gate, hub, 0.3), {x, y: top.y + top.r}];
+    if (!partsClients || geometry !== 'phone') return [...inner, {x: x - 0.1 * sizes.disc, y: top.y - 1.4 * top.r}];
+    const [first, second] = Object.values(clients); // one under the other
+    const y = mix(first.y, second.y, 0.5);
+    return [...inner, {x, y}, {x: x - sizes.disc, y}, {x: first.x - first.r, y}];
   }
   const overLower = lower.y - lower.r - (lower.isShelfBelow ? 1.55 : 1.05) * sizes.disc;
   const y = Math.max(overLower, mix(upper.card.bottom, lower.y - lower.r, 0.4));
@@ -87,7 +100,7 @@ export function wallsOf(shot, layout) {
       const y = mix(a.card.bottom, b.card.top, 0.6);
       return [Math.max(0, a.x - 4 * a.r), Math.min(width, a.card.right + sizes.disc)].map(x => ({x, y}));
     });
-  const ways = gaps.map(([a, b]) => wayOut(a, b, layout));
+  const ways = gaps.map(([a, b]) => wayOut(a, b, layout, areClientsApart(shot)));
   if (ways.length !== 2) return ways.map(way => rounded([hub, ...way], 3));
   const [[a, aExit], [b, bExit]] = ways.map(way => [way[0], way[way.length - 1]]);
   const isOnOneSide = (aExit.x - a.x) * (bExit.x - b.x) > 0 && a.y === aExit.y && b.y === bExit.y;
