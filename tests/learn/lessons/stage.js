@@ -39,7 +39,7 @@ function lookAtNode(seen, model, lens, here) {
   seen.sign(STANDINGS[model.standing], model.standing in STANDINGS);
   seen.sign('ring in a server', model.timer >= 0);
   seen.sign('colour of an era', lens.era(state));
-  for (const {sign} of model.signs) seen.sign(`${sign} sign`, true);
+  for (const {sign} of model.signs) seen.sign(`${sign === 'padlock' ? 'lock' : sign} sign`, true);
   for (const words of [model.roleText, model.eraText, ...model.lines.map(line => line.label)]) seen.words.add(words);
 }
 

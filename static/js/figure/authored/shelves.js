@@ -32,7 +32,10 @@ export function shelvesFor(beat, followed, plot) {
  * whole column. A `disk` cell that is pointed at gets the label “writing to disk” during a write, because its text changes
  * only afterwards.
  * @param {Cell} cell @param {string} id @param {AuthoredBeat} beat @param {Moment} moment @returns {Cell} */
-function markedCell(cell, id, {parts}, moment) {
+function markedCell(cell, id, {parts, isAsked, hidden}, moment) {
+  // A question that hides the board may ask what a crashed server has kept.
+  if (isAsked && hidden.includes('board') && cell.label && moment.view.nodes[id].status === 'crashed')
+    return {key: cell.key, label: cell.label, share: cell.share, text: '?', look: 'bare'};
   const isNamed = parts.includes(`${id} at ${cell.key}`);
   if (cell.look === 'empty' && !isNamed) return {...cell, decides: false};
   const isWritten = cell.key === 'disk' && (isNamed || parts.includes('column disk')) && moment.isWriting(id);
