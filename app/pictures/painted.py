@@ -35,7 +35,8 @@ def png(svg: str, zoom: float = 1) -> bytes:
 
 
 def _with_chinese_font(text: re.Match[str]) -> str:
-    """For a line that its first font cannot draw, the painter takes any other, even one with serifs."""
+    """Give an SVG text element a Chinese font if it has Chinese characters. Otherwise the PNG renderer would
+    fall back to an arbitrary font, even one with serifs."""
     return (
         f"<g font-family=\"{CHINESE_FONTS}, 'Stage Sans'\">{text[0]}</g>"
         if CHINESE.search(text[0])
@@ -45,7 +46,7 @@ def _with_chinese_font(text: re.Match[str]) -> str:
 
 @cache
 def _look_for_chinese_font() -> None:
-    """Warn once where Chinese words cannot be drawn, as on a server without a screen."""
+    """Log one warning if no installed font can draw Chinese, as is common on a headless server."""
     from resvg_py import svg_to_bytes
 
     drawn, missing = (

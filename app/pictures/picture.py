@@ -70,21 +70,22 @@ class Moment(NamedTuple):
     quiet: bool = False
     """Whether it is drawn as in a room's quiet view."""
     scenario: str | None = None
-    """The scenario of that room."""
+    """With `quiet`: the name of the scenario that the room plays, if any."""
     details: bool = False
-    """Whether the ring stands beside its whole board, also where the servers have shelves."""
+    """Whether to draw the *Details* picture (the servers beside a table of their whole state), even if the
+    protocol has a simpler one."""
     beat: Mapping[str, Any] | None = None
     """The beat of a story that is told at this moment."""
     film: Mapping[str, Any] | None = None
     """The position in a film at which this moment is shown: see static/js/figure/stills/reel.js."""
     fields: Sequence[str] = ()
-    """Those that are noted under each znode."""
+    """The fields to print under each znode."""
     lanes: Mapping[str, Any] | None = None
-    """Those of the clients, as a lesson's step has them."""
+    """The settings for the clients' lanes, in the format of a lesson's step."""
     topics: Sequence[str] | None = None
     """The side facts of a lesson's step. With them, it is drawn as a step is."""
     named: Sequence[Sequence[Any]] = ()
-    """What the step's sentence points at, as pairs of a kind and names."""
+    """The things that the caption of a lesson's step refers to, as pairs of a kind and a list of names."""
 
 
 class Drawing(NamedTuple):
@@ -123,8 +124,8 @@ def picture(
     said: Iterable[Word] | None = None,
     part: Part = "either",
 ) -> str:
-    """Return the picture of a moment as an SVG that needs no styles or scripts. With `words`, the caption
-    stands below the ring, or what is `said` there instead."""
+    """Return the picture of a moment as an SVG that needs no styles or scripts. If `words` is true, a caption
+    is written below it: `said` if that is given, and otherwise the moment's own caption."""
     from xml.etree.ElementTree import Element, tostring
 
     margin = 4 if moment.run.get("picture") else 16  # the tree has a box of its own
@@ -170,7 +171,7 @@ def drawn_by(module: str, name: str, asked: Mapping[str, Any]) -> Any:
 
 
 class Lack(NamedTuple):
-    """The names that a sentence points at, and that its picture does not draw."""
+    """The names of things that a sentence refers to, but that are missing from its picture."""
 
     step: str
     sentence: str
@@ -178,7 +179,8 @@ class Lack(NamedTuple):
 
 
 def missing_evidence(run: Mapping[str, Any], steps: Sequence[Mapping[str, Any]] | None = None) -> list[Lack]:
-    """Draw each sentence of a lesson's steps, or else of a scenario's run, and return what is missing."""
+    """Draw the picture for each sentence of a lesson's `steps`, or without steps, of a scenario's run. Return
+    the things that the sentences refer to but the pictures do not show."""
     service = next(iter(run["services"]))
     asked = {"run": run, "steps": steps, "service": service, "lang": "en", "texts": catalogue("en")}
     return [Lack(**it) for it in _thread.submit(_call, "missingEvidence", asked).result()]

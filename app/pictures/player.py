@@ -73,7 +73,7 @@ def player(_edition: str = "") -> str:
 
 
 def _style() -> str:
-    """Return the style sheets as one, with the font in place of its address."""
+    """Return the player's style sheets, joined and minified, with the font embedded as a `data:` URL."""
     sheets = ((STATIC / "css" / f"{name}.css").read_text(encoding="utf-8") for name in STYLES)
     return minify_css("".join(sheets)).replace(FONT, font_address())
 

@@ -30,7 +30,8 @@ FOR_PAGES = ("aria-", "class", "data-", "role")
 FONT_FOLDER = STATIC / "vendor" / "stage-sans"
 CHINESE_FONTS = "'PingFang SC', 'Microsoft YaHei', 'Noto Sans SC', 'Noto Sans CJK SC', 'WenQuanYi Micro Hei'"
 FONTS = f"'Stage Sans', system-ui, 'Segoe UI', 'Noto Sans', {CHINESE_FONTS}, sans-serif"
-"""The first comes with the product. A PNG has Chinese words only where a Chinese font is installed."""
+"""The font stack of exported pictures. Only Stage Sans ships with Quorumscope, so a PNG can show Chinese text
+only if a Chinese font is installed."""
 ROTATED = re.compile(r"rotate\((-?[\d.]+)deg\)")
 LOWERED = re.compile(r"translateY\((-?[\d.]+)px\)")
 SEEN_THROUGH = re.compile(r"rgb\((\d+) (\d+) (\d+) / (\d+)%\)")
@@ -42,7 +43,7 @@ Values = dict[str, str]
 
 @cache
 def font_address() -> str:
-    """Return the product's font as a `data:` address, for a file that must need no other."""
+    """Return the font Stage Sans as a `data:` URL, to embed in self-contained files."""
     return f"data:font/woff2;base64,{b64encode((FONT_FOLDER / 'stage-sans.woff2').read_bytes()).decode()}"
 
 
@@ -51,7 +52,7 @@ def font_rule() -> str:
 
 
 def with_font(svg: str) -> str:
-    """Return an SVG with the product's font in it, for whose widths its text was laid out."""
+    """Return the SVG with the font Stage Sans embedded, because its text was laid out for that font."""
     return f"{svg.removesuffix('</svg>')}<style>{font_rule()}</style></svg>"
 
 

@@ -37,8 +37,9 @@ FINE_TICK = 0.01  # seconds between two, while a real client waits for an answer
 REST = 0.5  # seconds between two while no room has anybody: only what is to be kept or closed can be due
 CLASS_SHARE = 0.2  # of the places for rooms, which visitors' new rooms leave free
 SHIPPED_ROOMS_FACTOR = 10
-"""Multiplies the limit on new rooms for those made from a shipped lesson, a claim or a standard cluster size.
-They are cheap to make, and a whole lecture hall may open them at once from one address."""
+"""The limit on new rooms is this many times higher for rooms made from a built-in lesson, a *Show me…*
+demonstration or a standard cluster size. Such rooms are cheap to make, and a whole lecture hall may open them
+at once from one IP address."""
 TIDY_EVERY = 600.0
 WRONG_AT_ONCE, WRONG_A_SECOND = 60, 0.5  # wrong tokens taken from one address
 LONGEST_TICK = 0.25  # seconds of wall time; after a longer stop, time goes on from where it was

@@ -74,7 +74,7 @@ class ClusterConfig(Strict):
     """What the scenario shows, for who looks at its room; and the address of the report that it follows."""
     source: str = Field(default="", pattern=ADDRESS)
     interruptible: bool = False
-    """Whether the script ends at the first command that is not its own."""
+    """Whether the script stops as soon as a command comes from elsewhere, such as from a user."""
 
     @model_serializer(mode="wrap")
     def _without_unused_keys(self, serialize: SerializerFunctionWrapHandler):  # type: ignore[no-untyped-def]

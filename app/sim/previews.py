@@ -114,6 +114,7 @@ def _run(config: ClusterConfig, until: int, most: int) -> bytes:
 
 
 def directing_steps(config: ClusterConfig) -> list[dict[str, Any]]:
-    """Return the steps of a script that direct the picture: those with `point`, `topics` or `rest`."""
+    """Return the script's steps that control what the picture shows: those with `point`, `topics` or
+    `rest`."""
     directing = (step for step in config.script if step.point is not None or step.topics or step.rest)
     return [step.model_dump(include={"say", *POINTING}) for step in directing]

@@ -38,8 +38,10 @@ class Journal(Strict):
 
 
 class NewRoom(Strict):
-    """Exactly one of the first six; with `zookeeper`, real ZooKeeper clients can connect to it. The run of a
-    `scenario`, or the one that stands for a `protocol` in pictures, may stand at a `time` at first."""
+    """A request for a new room. Give exactly one of `scenario`, `protocol`, `toml`, `config`, `journal` and
+    `servers`. A `protocol` selects the example run that pictures of that protocol show. With `scenario` or
+    `protocol`, `time` is the virtual time at which the room opens. With `zookeeper`, real ZooKeeper clients
+    can connect to the room."""
 
     scenario: Annotated[str, Field(max_length=100)] | None = None
     protocol: Annotated[str, Field(max_length=60)] | None = None

@@ -25,7 +25,7 @@ from app.web.room_pages import AROUND, lens_files
 router = APIRouter()
 
 RECORDED = "recorded"
-"""The placeholder id of a claim's room while the page only plays its recording."""
+"""The placeholder room id on a *Show me…* page, used while the page plays a recording and has no room yet."""
 
 
 class ClaimSummary(Strict):
@@ -39,8 +39,9 @@ class ClaimSummary(Strict):
 
 @router.get("/api/claims", tags=["api"])
 def list_claims() -> list[ClaimSummary]:
-    """List the claims of each tab's *Show me…*. Each is the scenario of that `name`, and plays at
-    `/show/NAME`. `names` are what else courses call it, and `lesson` explains it."""
+    """List the claims, which are the demonstrations in each tab's *Show me…* menu. A claim plays the scenario
+    `name` at `/show/NAME`. `names` are other names that courses use for it, and `lesson` is the lesson that
+    explains it."""
     return [
         ClaimSummary(
             name=it.name,

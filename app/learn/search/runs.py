@@ -1,4 +1,5 @@
-"""Builds the search documents for the claims of *Show me…*, scenarios, incidents and known bugs."""
+"""Builds the search documents for scenarios, incidents, known bugs and the demonstrations (claims) that the
+*Show me…* menus list."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -40,8 +41,8 @@ def _scenario(kind: Kind, scenario: Scenario) -> Document:
 
 
 def _show(claim: Claim) -> Document:
-    """Return the search document for a claim of *Show me…*. It has no links to single moments, because a
-    claim always plays from its beginning."""
+    """Return the search document for a claim, which is a demonstration in a *Show me…* menu. The document has
+    no links to single moments, because a claim always plays from its beginning."""
     place = in_both(lambda _: TAB_NAMES[claim.tab])
     document = _scenario("show", claim.scenario)
     return replace(document, href=claim.address, place=place, names=[*claim.names], moments=0, picture=None)

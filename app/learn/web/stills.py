@@ -148,7 +148,8 @@ def _of_lesson(lessons: Lessons, name: str, step: str) -> Still:
     steps = lesson_as_json(run)["steps"]
     if step:
         run.lesson.step(step)
-    # A question is true of its step's first moment, whereas a caption may tell what is still to happen.
+    # The picture shows a step's first moment. So prefer a step with a question: the question fits that
+    # moment, whereas a caption may describe events that have not happened yet.
     questions = [it for it in steps if it["predict"] and it["predict"]["question"]["en"]]
     usual = questions or steps
     told = next((it for it in steps if it["id"] == step), usual[len(usual) // 2])

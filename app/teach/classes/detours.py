@@ -35,7 +35,8 @@ def _(event: Resume, state: ClassState, by: str, at: int) -> tuple[ClassState, A
 
 @apply.register
 def _(event: GoLive, state: ClassState, by: str, at: int) -> tuple[ClassState, Audience]:
-    """Take everybody to a live cluster. The position stays, and so do its answers and solved challenges."""
+    """Move the whole class to a live cluster. The class keeps its position in the plan, with the answers and
+    solved challenges there, so that it can return."""
     state = replace(
         state.in_room(event.room, event.nodes).with_question(None),
         live_rooms=state.live_rooms | {event.cluster: event.room},

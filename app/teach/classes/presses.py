@@ -42,7 +42,7 @@ class Remove:
 
 @dataclass(frozen=True)
 class ShowLive:
-    """Go to a tab of one of the class's live clusters. The fields are those of `GoLive`."""
+    """The effect that moves the class to a tab of a live cluster. See `GoLive` for the fields."""
 
     tab: str
     cluster: str = ""
@@ -52,9 +52,9 @@ Effect = Show | ShowLive | Remove | Reveal | Close | Warn | Present | Demonstrat
 
 
 def effect_of(way: Way, at: Position, now: int, target: str = "") -> Effect:
-    """Return what a press does. `target` is the screen of a jump. For `live` it is a tab, a tab with a
-    number of servers such as `raft@3`, or a claim such as `@2pc-blocking`. Raises Refused if there is no such
-    screen."""
+    """Return the effect of a teacher's button press. For `jump`, `target` is the screen to go to. For `live`
+    it is a tab, a tab with a number of servers such as `raft@3`, or a *Show me…* demonstration such as
+    `@2pc-blocking`. Raises Refused if there is no such screen."""
     match way:
         case "next":
             return _unless_waiting(forward(at), at, now)
@@ -79,7 +79,8 @@ def effect_of(way: Way, at: Position, now: int, target: str = "") -> Effect:
 
 
 def _live(at: Position, target: str) -> Effect:
-    """Return nothing for a tab of the cluster on the stage, because pages change those themselves."""
+    """Return the effect that moves the class to the live cluster in `target`. Return None if the class is
+    already in that cluster and only the tab changes, because browsers switch tabs without the server."""
     tab, _, cluster = target.partition("@")
     return None if tab and at.state.live_rooms.get(cluster) == at.state.room else ShowLive(tab, cluster)
 

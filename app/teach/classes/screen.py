@@ -90,10 +90,10 @@ def question_of(state: ClassState, screen: Screen) -> Question | None:
 
 
 TREE = "zookeeper/tree"
-"""The tab *Znodes*. Any other tab is named after its service."""
+"""The name of the *Znodes* tab, which shows ZooKeeper's tree. Other tabs are named after their service."""
 
 
 def tab_content(tab: str) -> dict[str, Any]:
-    """Return the content of a screen that pages open at that tab."""
+    """Return the screen content that tells browsers to open this tab, such as `raft` or `zookeeper/tree`."""
     service, _, picture = tab.partition("/")
     return {"tab": {"show": [service], "picture": picture}}

@@ -280,9 +280,10 @@ class ClassState(msgspec.Struct, frozen=True):
     was_planned: bool = False
     """Whether it was opened on a plan. Otherwise exports name a challenge without its lesson."""
     live_rooms: dict[str, str] = {}
-    """The rooms of the live clusters that the class has been in, by `GoLive.cluster`."""
+    """The room id of each live cluster that the class has visited. The keys are values of
+    `GoLive.cluster`."""
     live_tab: str = ""
-    """The tab at which it arrived last."""
+    """The tab that was opened when the class last went to a live cluster."""
     people: dict[str, Person] = {}
     questions: tuple[Question, ...] = ()
     showing: bool = False
@@ -342,7 +343,7 @@ class ClassState(msgspec.Struct, frozen=True):
 
     @property
     def is_live(self) -> bool:
-        """Whether the class has left its screen for a live cluster of any size, or for a claim."""
+        """Whether the class is now in a live cluster of any size, or in a *Show me…* demonstration."""
         return self.room in self.live_rooms.values()
 
     @property

@@ -171,7 +171,9 @@ class Conductor:
         return Supplies()
 
     async def _resolved(self, show: ShowLive, at: Position) -> Show | ShowLive:
-        """Return where the press leads. A class without a plan may be held in the usual cluster already."""
+        """Validate a request to go to a live cluster, and return its effect. If a class has no plan and its
+        own room is already like the default live cluster, it returns to that room instead of getting a new
+        one."""
         show, state = resolve(show), at.state
         if state.is_live and not (show.cluster or state.parts or "" in state.live_rooms):
             with suppress(Refused):  # its room has been deleted

@@ -1,5 +1,5 @@
-"""The clusters for which a class can leave its screen: the usual live one, the same with another number of
-servers, and the claims of *Show me…*. Each gets one room, when the class first goes there."""
+"""Makes the rooms for the live clusters that a class can visit: the default cluster, the same with another
+number of servers, and the demonstrations (claims) of *Show me…*. Each room is made on the first visit."""
 
 from __future__ import annotations
 
@@ -21,7 +21,8 @@ OTHER_SIZES = {str(it): it for it in SIZES if it != USUAL}
 
 
 def resolve(show: ShowLive) -> ShowLive:
-    """Return the same place, with a claim's own tab. Raises Refused if there is no such place."""
+    """Validate the requested tab and cluster, and return them. For a claim (a *Show me…* demonstration), fill
+    in the tab on which it plays. Raises Refused if the tab or the cluster is unknown."""
     if claim := claims().get(show.cluster):
         return ShowLive(tab_of(claim), claim.name)
     if show.tab not in (*live_config().services, TREE) or show.cluster not in ("", *OTHER_SIZES):
@@ -34,8 +35,9 @@ def is_like_live(room: Room) -> bool:
 
 
 async def live_room(hub: Hub, cluster: str, known: str, may_adopt: bool) -> Room:
-    """Return the room `known` as the class has left it, or else a new one. The usual cluster is the server's
-    live room if the lead has real clients there, and `may_adopt` it."""
+    """Return the room with the id `known` if it still exists, or else a new room for `cluster`. For the
+    default cluster, return the server's shared live room instead if `may_adopt` is true and real clients are
+    connected to it."""
     if known:
         with suppress(Refused):  # it has been deleted
             return await hub.find(known)
@@ -49,7 +51,8 @@ async def live_room(hub: Hub, cluster: str, known: str, may_adopt: bool) -> Room
 
 
 def begin_claim(room: Room, name: str) -> None:
-    """Take a claim's room back to its first sentence, on a new branch."""
+    """Restart the *Show me…* demonstration `name` in its room: show a new branch that is paused at the
+    demonstration's first sentence."""
     room.tree.make_way()
     branch = Branch(room.tree.next_name(), _opening_of(name, room.settings.max_events))
     branch.playing = False
@@ -58,7 +61,8 @@ def begin_claim(room: Room, name: str) -> None:
 
 
 def _opening_of(name: str, max_events: int) -> Timeline:
-    """Return a claim's run up to its first sentence. It waits there until the desk tells its story."""
+    """Return a new timeline of the *Show me…* demonstration `name`, advanced to its first sentence. The
+    teacher's page plays it from there."""
     line = Timeline(claims()[name].scenario.config, keep_events=max_events)
     line.advance(first_sentence_time(name))
     return line

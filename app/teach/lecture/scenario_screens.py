@@ -40,12 +40,12 @@ def scenario_screens(number: int, part: ScenarioPart, title: dict[str, str]) -> 
 
 
 def tab_of(claim: Claim) -> str:
-    """Return the tab on which a claim plays in its own room."""
+    """Return the name of the tab on which a claim (a *Show me…* demonstration) is played."""
     return TREE if claim.tab == "znodes" else claim.scenario.protocol
 
 
 def first_sentence_time(name: str) -> int:
-    """Return the virtual microsecond of a shipped scenario's first sentence. It must have one."""
+    """Return the virtual time, in µs, of a built-in scenario's first sentence. The scenario must have one."""
     moment, _ = _stops(name, "")[1]
     return moment.time
 

@@ -1,13 +1,15 @@
-/** A claim of *Show me…* is a scenario whose script ends when somebody acts. Its sentences are told as one story. */
+/** Helpers for claims. A claim is a demonstration in the *Show me…* menu: a scenario whose script stops as soon as a
+ * user acts. Its sentences are played as one story. */
 
 /** @param {{room?: import('../types.js').Room}} store */
 export const isClaim = ({room}) => Boolean(room?.config?.interruptible);
 
-/** Whether the room shows a claim and somebody has acted in it, so that the claim's sentences may no longer be true.
+/** Whether the room plays a claim (a *Show me…* demonstration) and a user has acted in it, so that the prepared
+ * sentences may no longer be true.
  * @param {import('./store.js').Store} store */
 export const isChangedClaim = store => isClaim(store) && (store.wasUsed || store.actions.length > 0);
 
-/** Returns the name of the claim that the room shows, or '' if it shows none.
+/** Returns the name of the claim (a *Show me…* demonstration) that the room plays, or '' if it plays none.
  * @param {{room?: import('../types.js').Room}} store */
 export const claimOnStage = store => (isClaim(store) && store.room?.config.scenario) || '';
 

@@ -12,8 +12,8 @@ const isOwn = Boolean(PROGRAM || globalThis.document?.body?.matches('[data-progr
 const site = isOwn && !isBench ? await import('./program/static.js') : null;
 const here = bench ?? site;
 
-/** Answers the requests for some rooms within the page, in place of the server. It is either core/program/device.js or a
- * claim's recording.
+/** An object in the page that answers the requests for some rooms in place of the server. It is either
+ * core/program/device.js or the recording of a *Show me…* demonstration (room/claims/recorded.js).
  * @typedef {{has: (url: string) => boolean, ask: (url: string, init?: RequestInit) => Promise<Response>, connect: (url: string) => any}} Device */
 /** @type {Device|null} */ let device = null;
 

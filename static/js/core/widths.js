@@ -1,4 +1,5 @@
-/** Widths of text. Pictures are laid out without measuring, because the server draws them without a browser. */
+/** Computes the width of a text without measuring it in the DOM, because the server draws pictures without a
+ * browser. */
 
 import {ADVANCES, CHARACTERS} from '../../vendor/stage-sans/advances.js';
 

@@ -247,7 +247,8 @@ function sideChoices(root, ctx) {
   return new Later(ctx, load, () => ctx.showing.pair && ctx.layers.isFolded);
 }
 
-/** Mounts the row of controls. Only a room's own page and a teacher's desk have one. @param {HTMLElement} root @param {Ctx} ctx */
+/** Loads and mounts the row of controls. Only a room's own page and the teacher's page of a class have this row.
+ * @param {HTMLElement} root @param {Ctx} ctx */
 function controlRow(root, ctx) {
   const load = () => import('./controls/row.js').then(m => m.mountRow(root, ctx), failAtStart);
   return new Later(ctx, load, () => true);
@@ -296,7 +297,8 @@ function turns(ctx) {
   return new Later(ctx, load, () => ctx.showing.isByTurns);
 }
 
-/** In a scenario's room, mounts the view that directs the stage by the sentences' pointers. @param {Ctx} ctx */
+/** If the room plays a narrated scenario, loads the view that highlights what each sentence refers to.
+ * @param {Ctx} ctx */
 function scenarioPointers(ctx) {
   const load = () => import('./views/scenario-pointers.js').then(m => m.mountScenarioPointers(ctx));
   const isDirected = (/** @type {import('../core/wire.js').ScriptStep[]} */ script = []) =>

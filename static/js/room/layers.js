@@ -53,7 +53,8 @@ export class Layers {
     /** The switch. */
     this.hasDetails =
       !this.isPlayed && (!this.hasSwitch || Boolean(this.tab || named?.length || inBrowser.read(DETAILS)));
-    /** The picture that a class's question needs, or ''. @type {''|'lined'|'details'} */
+    /** The kind of picture that must be shown for the class's current question, or '' if any will do.
+     * @type {''|'lined'|'details'} */
     this.neededPicture = '';
     /** Whether the link asks for what stands beside its service. */
     this.wantsCompanion = !this.tab && Boolean(wish?.includes('sheet'));

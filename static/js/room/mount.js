@@ -22,7 +22,7 @@ import './actions/common.js'; // several parts that follow the picture need it, 
 /** The ids of the elements that a room fills, beside its stage. */
 const SURROUNDINGS = ['topbar', 'panel', 'transport', 'spacetime'];
 
-/** The stage classes that are loaded. That of *Details* is fetched when a room first needs it.
+/** The picture-drawing classes that have been loaded. The class for *Details* is added when a room first needs it.
  * @type {import('../figure/chosen-stage.js').Kinds} */
 const KINDS = {RingStage};
 
@@ -103,7 +103,8 @@ function fetchRest() {
 /** @param {string} id */
 const byId = id => /** @type {HTMLElement} */ (document.getElementById(id));
 
-/** Fetches the lenses and the stage of the first picture. @param {Ctx} ctx */
+/** Loads the modules that the first picture needs: the protocols' lenses, and the *Details* drawing if it is shown.
+ * @param {Ctx} ctx */
 async function loadPicture(ctx) {
   const {lenses, showing, store} = ctx;
   await lenses.need(showing.names); // the page of a room on this device cannot name them beforehand
@@ -159,7 +160,7 @@ export class RoomFrame {
     this.blanks = ['stage', ...SURROUNDINGS].map(id => document.getElementById(id)?.cloneNode(id !== 'stage'));
   }
 
-  /** Mounts the first room. Its picture comes first, and its controls as soon as that is seen.
+  /** Mounts the page's first room. It draws the picture first, and adds the controls once the picture is visible.
    * @param {() => Promise<Pick<typeof import('./around.js'), 'mountAround'>>} [loadAround] fetches these */
   async mount(loadAround = () => import('./around.js')) {
     const {ctx, page, i18n} = this;

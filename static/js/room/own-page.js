@@ -1,4 +1,5 @@
-/** Imports all that a room's own page needs after its first picture. Joined as one script, the four modules are an eighth smaller. */
+/** Imports the four modules that a room's page needs after its first picture, so that they are bundled as one script.
+ * That is an eighth smaller than four separate scripts. */
 
 import '../figure/story/room-player.js';
 import './controls/row.js';

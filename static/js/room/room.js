@@ -11,13 +11,14 @@ frame.ctx.showing.attention = new Attention(frame.ctx);
 /** What the page's parts share. @type {import('../types.js').Ctx} */
 export const context = frame.ctx;
 
-/** A claim of *Show me…* brings its recording, which stands in for the room at first. */
+/** Mounts the room. The page of a *Show me…* demonstration embeds a recording, which is played until a real room is
+ * needed. */
 async function mount() {
   const recording = document.getElementById('claim')?.textContent;
   if (recording) (await import('./claims/recorded.js')).playRecording(context, recording);
   return frame.mount(() => import('./own-page.js'));
 }
 
-/** The same as `context`, once it can be used. */
+/** A promise that resolves to `context` once the room is mounted. */
 export const started = mount();
 started.catch(failAtStart);

@@ -80,14 +80,16 @@ class Improvise(Base, frozen=True, tag="improvise"):
 
 
 class GoLive(Base, frozen=True, tag="go-live"):
-    """The class leaves its screen for a tab of a live cluster. A `Reach` takes it back."""
+    """The class leaves its current screen and goes to a tab of a live cluster. A `Reach` event returns it to
+    the plan."""
 
     room: Name
     nodes: tuple[Name, ...]
     tab: str
     """A service, or `zookeeper/tree`."""
     cluster: str = ""
-    """Unless it is the usual one: its number of servers, or the name of the claim that it plays."""
+    """Which cluster: "" for the default one, a number of servers such as "3", or the name of a *Show me…*
+    demonstration."""
 
 
 class Resume(Base, frozen=True, tag="resume"):

@@ -41,7 +41,8 @@ export class Played extends Aside {
   settlesAt = 0;
   /** Whether the goal has been met, and its story told. */
   isWon = false;
-  /** The shell in which it is typed, if it has one. @type {ReturnType<typeof import('./typing.js').mountShell>|null} */
+  /** The command shell in which the learner types moves, if the challenge has one.
+   * @type {ReturnType<typeof import('./typing.js').mountShell>|null} */
   shell = null;
   /** Whether the verdict is about an attempt that has come to rest. */
   isJudged = false;

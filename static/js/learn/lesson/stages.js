@@ -1,4 +1,4 @@
-/** A lesson fetches only the stages that its steps use. */
+/** Loads the classes that draw a lesson's pictures (`RingStage`, `Stage`), but only those that its steps need. */
 
 import {hasShelves} from '../../figure/choice.js';
 import {loadDetails} from '../../figure/chosen-stage.js';

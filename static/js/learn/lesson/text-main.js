@@ -19,7 +19,8 @@ import {h, set} from '../../core/dom.js';
 import {figuresIn} from '../../figure/player/described.js';
 
 /** @import {Ctx, Step} from '../../types.js' */
-/** A drawing, what it shows in words, and its table for screen readers. @typedef {{still: Element, things: string, table?: Element}} Still */
+/** A static picture (`still`), a description of it in words (`things`), and its table for screen readers.
+ * @typedef {{still: Element, things: string, table?: Element}} Still */
 
 const name = document.body.dataset.lesson ?? '';
 const RING_SPACE = {width: 440, height: 460};
@@ -58,7 +59,8 @@ async function detailsAt(ctx, seq, label, isAlone) {
   return drawn;
 }
 
-/** The still of the service whose lens the context has. @param {Ctx} ctx @param {number} seq @param {string} label @param {boolean} isAlone */
+/** Draws a static picture of the current service at the event `seq`: as a znode tree, as *Details* or as a ring.
+ * @param {Ctx} ctx @param {number} seq @param {string} label @param {boolean} isAlone */
 function stillAt(ctx, seq, label, isAlone) {
   if (ctx.lenses.picture) return treeAt(ctx, seq, label);
   const isDetails = pictureIn(ctx, ctx.store.viewAt(seq)) === 'details';

@@ -1,5 +1,5 @@
-/** What a level's shelves show: whole logs, terms, votes, and what a crash would lose. Nothing is counted for the learner,
- * because the changed rule may count differently. */
+/** Configures what a puzzle level shows beside each server: its whole log, term and vote, and what a crash would lose.
+ * Majorities are not counted for the learner, because the level's altered protocol may count them differently. */
 
 import {AuthoredBeat} from '../../figure/authored/beat.js';
 import {factsOf} from './facts.js';
@@ -9,9 +9,9 @@ import {factsOf} from './facts.js';
 /** @import {Scene} from '../../figure/ring/shot.js' */
 /** @import {Cell, Shelf, Shelves} from '../../lenses/shared/shelf-types.js' */
 
-/** Logs have room for this many entries from the start, so that the servers stay in their places. */
+/** The picture reserves space for this many log entries from the start, so that servers do not move as logs grow. */
 const LEAST_COLUMNS = 5;
-/** The picture has room for this many. Of more, it chooses those that wait. */
+/** The most clients that fit in the picture. If a level has more, the picture prefers those that wait for a reply. */
 const MOST_CLIENTS = 2;
 
 export class LevelBeat extends AuthoredBeat {
@@ -54,10 +54,12 @@ function withRoom(shelves) {
   return {...shelves, servers: Object.fromEntries(servers), columns: [...columns, ...titles]};
 }
 
-/** A remark under an entry would take the place of its term. @param {Cell} cell @returns {Cell} */
+/** Returns a log cell without its notes and highlight, because a note would be drawn where the entry's term is.
+ * @param {Cell} cell @returns {Cell} */
 const withoutRemarks = ({note, verdict, discarded, decides, ...cell}) => cell;
 
-/** A server's role, and after it its term and its vote. @param {Shelf} shelf @param {string} id @param {Moment} moment */
+/** Returns the line of text beside a server: its role, followed by its term and its vote.
+ * @param {Shelf} shelf @param {string} id @param {Moment} moment */
 function roleOf({role}, id, moment) {
   const {lens, i18n} = moment;
   const era = lens.hasLogShelves ? lens.eraText(moment.state(id), i18n) : '';
@@ -66,7 +68,8 @@ function roleOf({role}, id, moment) {
   return [...role, ...missing.flatMap(text => [{text: ' · '}, {text}])].slice(role.length ? 0 : 1);
 }
 
-/** What is not on disk, and the level's fields that no cell shows. It names its server, because it may stand between two rows.
+/** Returns a note that lists a server's state that is not on disk yet, and the values of those `fields` that no cell
+ * shows. The note begins with the server's name, because it may be drawn between two servers' rows.
  * @param {Shelf} shelf @param {string} id @param {Moment} moment @param {string[]} fields */
 function noteOf({cells}, id, moment, fields) {
   const unshown = fields.filter(field => field !== 'votedFor' && !cells.some(({key}) => key === field));

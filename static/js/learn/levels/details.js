@@ -1,11 +1,12 @@
-/** The picture of a level whose protocol has no shelves: a ring beside its board. */
+/** Draws a puzzle level as *Details*: a ring of servers beside a table of their state. It is used for protocols that
+ * have no shelves (the cells of state drawn beside each server). */
 
 import {boxAround, grown} from '../../figure/ring/geometry.js';
 import {usualPart} from '../../figure/stage/labels.js';
 import {Stage} from '../../figure/stage/stage.js';
 import {NodePointing} from './pointing.js';
 
-/** Below this width of the ring, more than three nodes have no labels: messages need the room. */
+/** If a ring of more than three nodes is narrower than this, its labels are left out to make space for messages. */
 const LABELS_EM = 32;
 
 export class LevelDetails extends Stage {

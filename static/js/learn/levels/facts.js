@@ -1,4 +1,5 @@
-/** What a level's picture says besides its lens's: the fields that the level shows, and what a crash would lose. */
+/** Adds two things to a protocol's usual picture in a puzzle level: the state fields that the level asks to show, and
+ * the state that a crash would lose. */
 
 import {shortText} from '../../lenses/values.js';
 
@@ -36,7 +37,8 @@ function noteOf(moment, id, fields) {
   return text ? {text, sub: more.join(' · '), tone: lost.length ? 'bad' : undefined} : undefined;
 }
 
-/** In words: which of the log and these fields are not on disk, and the fields' values.
+/** Returns two lists of texts about a server. `lost` says which of its log and `fields` are not on disk yet, and `held`
+ * gives the values of the `fields` that are set.
  * @param {Moment} moment @param {string} id @param {string[]} fields */
 export function factsOf(moment, id, fields) {
   const {i18n, view} = moment;

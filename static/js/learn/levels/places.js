@@ -45,7 +45,8 @@ export class Places {
     this.pitch = ground.isTray
       ? (area.right - GAP_PX) / Math.max(1, Math.floor(area.right / (TRAY_COLUMN_EM * type)))
       : STEP_PX;
-    /** The place of the button for all that has no place. Without one, the picture has no room for messages. */
+    /** The position of the button that stands for all messages that do not fit. If even this button does not fit, the
+     * picture has no space for messages. */
     this.more = this.nearest({x: ground.isTray ? area.right : 0, y: area.bottom}, MORE_EM * type, []);
     if (this.more) this.fixed.push(this.more);
   }

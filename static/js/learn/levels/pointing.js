@@ -1,4 +1,4 @@
-/** Of all gestures, a level knows only a tap on a node. It opens that node's menu. */
+/** Restricts pointer input in a puzzle level to one gesture: a tap on a node, which opens that node's menu. */
 
 import {Pointing} from '../../figure/stage/pointing.js';
 

@@ -1,4 +1,4 @@
-/** The picture of a level whose protocol has shelves. */
+/** Draws a puzzle level as a ring of servers with shelves (the cells of state beside each server). */
 
 import {boxAround, grown} from '../../figure/ring/geometry.js';
 import {RingStage} from '../../figure/ring/live.js';
@@ -10,11 +10,12 @@ import {NodePointing} from './pointing.js';
 
 /** No role is wider. */
 const ROLE_EM = 19;
-/** Rows keep a line free for a majority, which a level does not show. */
+/** The height of the line that a layout in rows reserves at the bottom for a majority's label. Levels show no such
+ * label, so messages may use that space. */
 const LAST_LINE_PX = 24;
 
-/** All that a server may cover in any frame: its crown, its role, its shelf with the notes under it, and in a row the arrows
- * before it.
+/** Returns the boxes that a server's drawing may cover at any step: its crown, its role, its shelf with the notes
+ * below, and, if the servers are in rows, the arrows to its left.
  * @param {Seat} seat @param {Layout} layout @returns {Box[]} */
 function boxesOf({x, y, r, card, role}, {sizes, isLined}) {
   const width = Math.min(role.room, ROLE_EM * sizes.roleType);
@@ -30,7 +31,9 @@ export class LevelRing extends RingStage {
     return new NodePointing(this);
   }
 
-  /** A holder that is higher than the picture has the messages under it. @returns {import('./places.js').Ground|null} */
+  /** The space in which waiting messages may be placed, or null before the first drawing. If the parent element is
+   * taller than the picture, the messages go below the picture.
+   * @returns {import('./places.js').Ground|null} */
   get ground() {
     if (!this.drawn) return null;
     const {layout} = this.drawn;

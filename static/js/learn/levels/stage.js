@@ -1,4 +1,5 @@
-/** The stage of a level. It shows a frame instead of a room's moment. */
+/** Draws a puzzle level with the same classes that draw a room. A level has no room, so this module builds the view and
+ * the context that those classes need from the level's frames (snapshots of the cluster). */
 
 import {decodeEvent} from '../../core/reduce.js';
 import {pictureIn} from '../../figure/choice.js';
@@ -11,13 +12,15 @@ import {LevelRing} from './ring.js';
 /** @import {Changed, Ctx, Event as TraceEvent, Shown, View} from '../../types.js' */
 /** @import {Frame, Level, Step} from './types.js' */
 
-/** A narrower ring has no room for messages. levels.css has the same limit. */
+/** Below this width, a ring has no space for messages, so the servers are put in rows. levels.css has the same
+ * limit. */
 const LEAST_RING_PX = 816;
 
-/** A page has one level, and a level has one picture. @type {typeof LevelRing|typeof import('./details.js').LevelDetails} */
+/** The class that draws the level. One variable is enough, because a page has only one level.
+ * @type {typeof LevelRing|typeof import('./details.js').LevelDetails} */
 let Kind = LevelRing;
 
-/** Fetches *Details* for a level that has it. @param {Ctx} ctx @param {Level} level */
+/** Loads the class for the *Details* picture, if this level is drawn that way. @param {Ctx} ctx @param {Level} level */
 export async function loadStage(ctx, {start}) {
   if (pictureIn(ctx, viewOf(start.frames[0])) === 'details') Kind = (await import('./details.js')).LevelDetails;
 }
@@ -76,7 +79,7 @@ export class LevelStage {
     picture.draw(shown, changed);
   }
 
-  /** The discs of servers and clients. @returns {Map<string, SVGElement>} */
+  /** The SVG elements of the servers and clients, by node id. @returns {Map<string, SVGElement>} */
   get discs() {
     /** @type {NodeListOf<SVGElement>} */ const all = this.picture.svg.querySelectorAll('[data-node]');
     return new Map([...all].map(el => [el.dataset.node ?? '', el]));

@@ -63,7 +63,9 @@ export class Waiting {
     /** Those that have found no place. @type {Flying[]} */ this.others = [];
   }
 
-  /** The places follow from the steps alone, so Undo restores them. @param {Ground} ground @param {Step[]} steps */
+  /** Returns the position of each waiting message after these steps. The positions depend only on the steps, so Undo
+   * puts every message back where it was.
+   * @param {Ground} ground @param {Step[]} steps */
   placesAfter(ground, steps) {
     if (!this.places || JSON.stringify(this.places.ground) !== JSON.stringify(ground))
       [this.places, this.known] = [new Places(ground), new WeakMap()];

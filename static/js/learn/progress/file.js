@@ -29,7 +29,8 @@ function entriesIn(text) {
   return file.version > VERSION ? 'newer' : 'wrong';
 }
 
-/** Adds a file to the progress that is here. @param {string} text @returns {ReturnType<typeof progress['add']>|Problem} */
+/** Merges the text of an exported progress file into the progress stored in this browser.
+ * @param {string} text @returns {ReturnType<typeof progress['add']>|Problem} */
 export function loadProgress(text) {
   const entries = entriesIn(text);
   if (typeof entries === 'string') return entries;

@@ -26,7 +26,8 @@ import {
 /** @typedef {import('./picture.js').Setting} Setting */
 
 const SLIP_GAP = 4;
-/** A coordinator's slip stands this much higher, clear of the words over the coins that have come or are missing. */
+/** The coordinator's notes (slips) are drawn this much higher, so that they do not cover the labels over gained or
+ * missing coins. */
 const COORDINATOR_RISE = 42;
 const LETTER = {least: 104, most: 184, height: 56};
 /** @type {Record<string, string>} */

@@ -1,5 +1,5 @@
-/** The shelves of 2PC and 3PC. Each shows a node's state in one transaction, the reason for that state, and its
- * account's balance as coins. */
+/** Builds the shelves (the cells drawn beside each node) for 2PC and 3PC. A shelf shows the node's state in one
+ * transaction, the reason for that state, and its account's balance as coins. */
 
 import {Scene} from '../shared/scene.js';
 import {booksOf} from './accounts.js';

@@ -1,4 +1,5 @@
-/** The shelves of Multi-Paxos: the same three slots of every server, and the ballot that it has promised. */
+/** Builds the shelves (the cells drawn beside each server) for Multi-Paxos. They show the same three slots of every
+ * server, and the ballot that the server has promised. */
 
 import {compare} from '../shared/ballot-order.js';
 import {LogShelves, logCargo, rolePhrase} from '../shared/leaders/shelves.js';

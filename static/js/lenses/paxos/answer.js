@@ -97,9 +97,9 @@ function withProposer(found, scene) {
   return {...found, truth: 'yes', reason: 'proposer', assumes: isStored ? undefined : 'copies'};
 }
 
-/** Returns the commands that propose another value. The proposer is the server with the oldest history, which need not be
- * silenced for either ending. Its Prepare is delayed to acceptors that the first value has yet to reach, so that it does
- * not overtake that value.
+/** Returns the commands that make a rival propose another value. The rival is the server with the oldest accepted
+ * ballot, because that server never has to be silenced to force an outcome. Its Prepare is delayed to the acceptors
+ * that the first value has not reached yet, so that it does not overtake that value.
  * @param {Scene} scene @param {Survival} found @param {string} on the end of a command that names the service */
 function rivalsOf(scene, {free: {servers}, params}, on) {
   const [{id: server}] = servers;

@@ -1,4 +1,5 @@
-/** The shelves of Paxos: what each acceptor has promised and accepted, and each proposer's flag. */
+/** Builds the shelves (the cells drawn beside each server) for Paxos. They show what each acceptor has promised and
+ * accepted, and a flag with each proposer's proposal. */
 
 import {compare, decreeOf} from '../shared/ballot-order.js';
 import {Scene} from '../shared/scene.js';

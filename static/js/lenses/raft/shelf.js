@@ -1,4 +1,5 @@
-/** Raft's shelves, which show the entries at the same three indices of every server's log. */
+/** Builds the shelves (the cells drawn beside each server) for Raft. They show the entries at the same three indices of
+ * every server's log. */
 
 import {LogShelves, logCargo, rolePhrase} from '../shared/leaders/shelves.js';
 import {RAFT_LOG} from './log.js';

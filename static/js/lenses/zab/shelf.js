@@ -1,5 +1,5 @@
-/** ZAB's shelves. During an election they show each server's last zxid, myid and vote. Otherwise they show the same
- * three positions of every log. */
+/** Builds the shelves (the cells drawn beside each server) for ZAB. During an election they show each server's last
+ * zxid, myid and vote. Otherwise they show the same three positions of every log. */
 
 import {LogShelves, logCargo, rolePhrase} from '../shared/leaders/shelves.js';
 import {zxidText} from '../shared/zxids.js';
@@ -36,8 +36,9 @@ const isVoting = ({role, phase}) => role === 'looking' || phase === 'discovery';
 const voteOf = (scene, id) => (isVoting(scene.state(id)) ? scene.state(id).vote?.leader : scene.state(id).leaderId);
 
 /** Whether the shelves show an election instead of the logs. They do if a running voter is voting and cannot reach an
- * established leader. A voter that cannot reach a majority counts only if there is no leader and no write at stake, because
- * those matter more. @param {Moment} moment @param {boolean} hasStake */
+ * established leader. A voter that cannot reach a majority is ignored while there is a leader or the story follows a
+ * write (`hasStake`), because the logs then matter more.
+ * @param {Moment} moment @param {boolean} hasStake */
 function isElection(moment, hasStake) {
   const voters = votersOf(moment);
   const leaders = moment.up.filter(id => moment.state(id).role === 'leading' && !isVoting(moment.state(id)));
@@ -128,8 +129,9 @@ function electionCells(story, id) {
   ];
 }
 
-/** Returns the count of votes for a candidate's rim. A count of one is left out, because every server begins by voting for
- * itself. @param {Fields} s @param {string} id */
+/** Returns the number of votes to draw around a candidate's disc. A count of one is left out, because every server
+ * begins by voting for itself.
+ * @param {Fields} s @param {string} id */
 function votesCounted({role: name, vote, votes}, id) {
   const count =
     name === 'looking' && vote?.leader === id ? Object.values(votes).filter(it => it.leader === id).length : 0;

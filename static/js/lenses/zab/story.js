@@ -49,8 +49,9 @@ export const elections = run => [
   ...everyElection(run, 'established', election, essential),
 ];
 
-/** Returns the cues of an election that even a short story keeps: why the winner wins, how its history reaches the others,
- * and that it leads only after that. @param {Cue[]} cues of an election */
+/** Returns the steps (cues) of an election that even a short story keeps: why the winner wins, how its history reaches
+ * the others, and that it leads only after that.
+ * @param {Cue[]} cues of an election */
 const essential = cues =>
   ['beat.zab.better', 'beat.zab.syncs', 'conclusion.elected'].flatMap(start => {
     const steps = cues.filter(({key}) => key.startsWith(start));

@@ -29,8 +29,8 @@ const FREE_ENTRIES = 3;
 const GOOD_COVERAGE = [0.75, 0.5, 0.3];
 const MAX_NEAREST = 5;
 const MAX_SHOWS = 3;
-/** A claim of *Show me…* is offered only if it has at least this score, and at least this share of the best claim's
- * score. */
+/** A search result from *Show me…* is offered only if it has at least this score, and at least this share of the best
+ * such result's score. */
 const LEAST_SHOW_SCORE = 0.55,
   LEAST_SHOW_SHARE = 0.75;
 /** Indexing leaves the thread to the page after so many milliseconds. */
@@ -149,7 +149,7 @@ export class Engine {
   }
 }
 
-/** Returns the claims of *Show me…* that match the query best. @param {Ranked[]} ranked */
+/** Returns the *Show me…* demonstrations that match the query best. @param {Ranked[]} ranked */
 function showsAmong(ranked) {
   const shows = ranked.filter(({doc}) => doc.kind === 'show').slice(0, MAX_SHOWS);
   const least = Math.max(LEAST_SHOW_SCORE, LEAST_SHOW_SHARE * shows[0]?.score);

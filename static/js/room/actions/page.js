@@ -120,7 +120,8 @@ const details = {
   enabled: (/** @type {Ctx} */ ctx) => (ctx.layers.hasSwitch ? /** @type {true} */ (true) : 'actions.why.unknown'),
 };
 
-/** Puts the servers in rows with their whole logs, or back in their ring. Until it is pressed, a scenario may have lined them up. */
+/** The *Line up* action, which switches between the ring and rows that show the servers' whole logs. It toggles the
+ * picture that is on screen, because a scenario may already have chosen rows. */
 const lineUp = {
   ...pageAction('lineUp', 'U', ['u', 'U'], ctx => {
     ctx.showing.isLinedUp = pictureIn(ctx, ctx.playhead.shown.view) !== 'lined';

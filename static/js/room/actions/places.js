@@ -4,7 +4,7 @@ import {REPAIRS, crashOne, cut, restartAll, restarts} from '../../lenses/invitat
 
 /** @import {ClusterNow, Invitation, Invitations} from '../../types.js' */
 
-/** How many large buttons a tab offers at once. */
+/** How many large action buttons (such as a write or a crash) a protocol's tab offers at once. */
 export const PLACES = 4;
 
 /** The lens's "what if" joins the usual invitations, in the place of one with its name. Only it may take a fifth place.

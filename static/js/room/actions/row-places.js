@@ -1,4 +1,5 @@
-/** Chooses a tab's best experiment, for the forward button, and the three large buttons beside it in the row of controls. */
+/** Chooses which actions the row of controls shows: the protocol's best experiment on the main (forward) button, and
+ * three others on the large buttons beside it. */
 
 import {isRepair, kindOf} from './places.js';
 
@@ -6,9 +7,10 @@ import {isRepair, kindOf} from './places.js';
 
 const IN_ROW = 3;
 
-/** The tab's best experiment: the lens's “what if”, or else a fault that hits a request at a chosen moment, or a crash, or the
- * plain request.
- * @param {Invitation[]} usual those while all is well @param {Invitations} all @returns {Invitation|undefined} */
+/** Returns the experiment to offer on the main button. In order of preference, that is the protocol's “what if”, a
+ * fault timed to hit a request, a crash, or the first action.
+ * @param {Invitation[]} usual the actions on offer while nothing is broken
+ * @param {Invitations} all @returns {Invitation|undefined} */
 export function bestOf(usual, all) {
   const timed = usual.filter(one => one.after || one.then);
   const isOf = (/** @type {string} */ kind) => (/** @type {Invitation} */ one) => kindOf(one.name, all) === kind;
@@ -16,8 +18,8 @@ export function bestOf(usual, all) {
   return whatIf ?? timed.find(isOf('cut')) ?? timed[0] ?? usual.find(isOf('crash')) ?? usual[0];
 }
 
-/** The indices of the three buttons in the row. If there are more, the best experiment is left out first, and the request and the
- * cut last.
+/** Returns the indices in `usual` of the three actions that get a button in the row. If there are more than three, the
+ * best experiment is dropped first, because the main button offers it. The plain request and the partition go last.
  * @param {Invitation[]} usual @param {Invitations} all @returns {number[]} */
 export function usualThree(usual, all) {
   const best = bestOf(usual, all);
@@ -28,12 +30,13 @@ export function usualThree(usual, all) {
   return places.sort((a, b) => a - b);
 }
 
-/** Whether a button must be visible when it is offered: a repair, a second try, a request to the old leader, or a challenge's own
- * button.
+/** Whether a button must be visible whenever it is offered. That holds for a repair, a retry, a request to the old
+ * leader, and a challenge's own button.
  * @param {string} name */
 const isUrgent = name => isRepair(name) || /^(retry|task-|(read-)?old-leader)/.test(name);
 
-/** The row's three buttons, with urgent ones put in. An urgent button replaces one that is disabled, or else the last.
+/** Returns the indices of the row's three buttons, after swapping in those that must be visible (see `isUrgent`). Each
+ * of those replaces a disabled button, or else the last one that may give way.
  * @param {number[]} three @param {{name: string, isPossible: boolean, isAimed: boolean}[]} buttons by their places */
 export function withUrgent(three, buttons) {
   const places = [...three];

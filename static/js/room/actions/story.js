@@ -43,7 +43,8 @@ function isStoppedInStory({arrangement, player, roomPlayer}) {
   return arrangement && isOwn && player?.beat?.narrations && !(player.isLast && player.hasMoved);
 }
 
-/** Whether *Pause* came after the sentence's messages had passed the place where they park. Back first returns them to it.
+/** Whether the user paused after the current sentence's messages had flown past the point at which the story normally
+ * holds them. *Back* then first moves them back to that point.
  * @param {Ctx['playhead']} playhead */
 const hasLandedInPause = playhead => isStoppedInStory(playhead) && playhead.player?.hasPassedPark;
 
@@ -57,7 +58,9 @@ async function keepPlaying(playhead) {
   await (leadsOnly ? playhead.transport('play') : playhead.play());
 }
 
-/** Plays the story again from its first sentence, even if it has ended. Back makes this page its player again. @param {Ctx} ctx */
+/** Plays the story again from its first sentence, even if it has ended. It presses *Back* first, which gives this page
+ * control of an ended story again.
+ * @param {Ctx} ctx */
 async function watchAgain({playhead}) {
   await playhead.player?.press('back');
   const {player} = playhead;

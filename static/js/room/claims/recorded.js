@@ -1,5 +1,5 @@
-/** Plays a claim from the recording that its page has brought. At the visitor's first action, a room is made at the moment
- * on screen, and the page is that room's from then on. */
+/** Plays a claim (a *Show me…* demonstration) from the recording embedded in its page. At the visitor's first action,
+ * it creates a real room at the moment on screen, and the page uses that room from then on. */
 
 import {BegunLine} from '../../core/program/begun.js';
 import {jsonResponse} from '../../core/program/json-response.js';
@@ -10,16 +10,16 @@ import {ask, connect, lend} from '../../core/server.js';
 /** @import {Begun, Run} from '../../core/program/begun.js' */
 /** `base` is the view before the first event. @typedef {Begun & {run: Run, base: object, picture: string}} Recording */
 
-/** The id of a claim's room while that is only a recording (app/web/show_me.py). */
+/** The placeholder room id while the page only plays a recording. app/web/show_me.py has the same constant. */
 const RECORDED = 'recorded';
 
-/** Answers in place of the server, until there is a room. */
+/** Answers the page's requests from the recording, in place of the server, until a real room has been created. */
 class RecordedRoom {
   /** @param {Ctx} ctx @param {Recording} recording */
   constructor(ctx, recording) {
     this.ctx = ctx;
     this.recording = recording;
-    /** The socket's address without a room's id. */
+    /** The WebSocket URL, to which the room's id is appended once there is a room. */
     this.socketUrl = ctx.connection.url;
     this.line = this.newLine();
   }
@@ -42,8 +42,9 @@ class RecordedRoom {
     return (this.line = this.newLine());
   }
 
-  /** Answers a request from the recording. One that the recording cannot answer, such as for a trace to download, first makes a
-   * room. @param {string} url @param {RequestInit} [init] */
+  /** Answers an HTTP request from the recording. If the recording cannot answer it, as for a trace download, this
+   * creates a real room and forwards the request there.
+   * @param {string} url @param {RequestInit} [init] */
   async ask(url, init) {
     const {base, run} = this.recording;
     if (url.includes('/marks')) return jsonResponse([]);

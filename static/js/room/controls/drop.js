@@ -1,4 +1,4 @@
-/** A button of the row that opens a card above it. It behaves like the header's lists. */
+/** A button in the row of controls that opens a panel above itself. It behaves like the header's drop-down menus. */
 
 import {h} from '../../core/dom.js';
 import {mountDrop} from '../../pages/frame.js';

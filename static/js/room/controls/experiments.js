@@ -1,4 +1,5 @@
-/** What *Show me…* lists: the tab's named experiments, and the other views of its protocol. */
+/** Builds the entries of the *Show me…* menu that act on the current cluster: the protocol's named experiments, and its
+ * other views, such as a comparison. */
 
 import {BASE} from '../../core/base.js';
 import {shortServiceName} from '../../core/words.js';
@@ -10,11 +11,11 @@ import {VARIANT} from '../views/lens-tabs.js';
 /** @import {Invitations} from '../views/invitations.js' */
 /** @import {Entry} from './show-me.js' */
 
-/** The names of plain requests and faults, which are no experiments. */
+/** Matches the names of simple requests and faults, which are not listed as named experiments. */
 const PLAIN = /^(write|create|propose|transfer|read|race|cut|crash-one)$/;
 
-/** The entries for the tab's named experiments, including those that a fault disables, and then for the buttons that do not fit in
- * the row.
+/** Returns the *Show me…* menu's entries for the protocol's named experiments, including those that a fault has
+ * disabled, followed by entries for the action buttons that do not fit in the row of controls.
  * @param {Ctx} ctx @param {Invitations} invitations @returns {Entry[]} */
 export function experimentsOf({actions, i18n}, invitations) {
   const {buttons, inRow, usual} = invitations;
@@ -29,11 +30,13 @@ export function experimentsOf({actions, i18n}, invitations) {
   });
 }
 
-/** The words of the comparison that belongs to this tab. @param {Ctx} ctx */
+/** Returns the label of the button that compares this tab's protocol with its usual counterpart. @param {Ctx} ctx */
 export const comparisonWords = ctx =>
   ctx.i18n.t('actions.pair.with', {other: shortServiceName(ctx, ctx.showing.usualPair[1] ?? '')});
 
-/** The tab's comparison, its variant and its calculator. With *Details*, the header has the first two.
+/** Returns the *Show me…* menu's entries for other views: the comparison with another protocol, the variant
+ * (Multi-Paxos) and the quorum calculator. The first two are left out while *Details* is on, because the header then
+ * has them.
  * @param {Ctx} ctx @returns {Entry[]} */
 export function viewsOf(ctx) {
   const {actions, i18n, layers, lenses, playhead, showing} = ctx;

@@ -60,14 +60,15 @@ class Row {
     this.right = h('div', {class: 'controls-right'}, [this.try.root]);
     const middle = h('div', {class: 'controls-middle'}, [this.trail.root, this.forward.root]);
     this.root = h('div', {class: 'controls', id: 'controls'}, [this.left, middle, this.right]);
-    /** Whether the tab shows a story, or one is on its way. */
+    /** Whether a story (the narration of an action) is on screen or is being prepared. */
     this.hasStory = false;
-    /** Whether this page has driven the room. */
+    /** Whether this visitor has had control of the room, or has seen an action in it. */
     this.hasPressed = false;
     /** @type {import('../../figure/story/forward.js').RowOffers} */ this.offers = {};
-    /** Draws the buttons left and right of the middle. They are not drawn with every frame of a story. */
+    /** Redraws the buttons on the left and right of the row. It is throttled, so that it skips most frames of a
+     * story. */
     this.sides = new ViewSlot({draw: shown => this.drawSides(shown)}, SIDES_PAUSE_MS);
-    /** The story's position when those buttons were last drawn. A new position draws them at once. */
+    /** The story's position when the side buttons were last drawn. When it changes, they are redrawn without delay. */
     this.position = '';
     /** @type {Size|''} */ this.size = '';
     holder.append(this.root);
@@ -83,7 +84,8 @@ class Row {
     return Boolean(telling) || (this.hasStory && !player?.isFinished);
   }
 
-  /** Moves the parts between the row and *Try…*. @param {number} width */
+  /** Adapts the row to its width: controls that do not fit move into the *Try…* menu, and back when they fit.
+   * @param {number} width */
   fit(width) {
     const size = sizeOf(width, innerWidth);
     if (!width || size === this.size) return;
@@ -96,7 +98,7 @@ class Row {
     this.ctx.playhead.changed({transport: true});
   }
 
-  /** Whether the actions are in *Try…*. */
+  /** Whether the row is so narrow that the action buttons are in the *Try…* menu. */
   get isFolded() {
     return this.size === 'desk' || this.size === 'phone';
   }
@@ -160,7 +162,7 @@ class Row {
     };
   }
 
-  /** The large buttons that the row does not show. */
+  /** The action buttons that are on offer, but are not visible in the row. */
   get outOfSight() {
     const {buttons, inRow} = this.invitations;
     return buttons.filter((_, place) => this.isFolded || !inRow.includes(place));
@@ -176,8 +178,9 @@ class Row {
     return isLeftBehind && Boolean(hands) && layers.isQuiet && actions.enabled('branch.startOver') === true;
   }
 
-  /** What the forward button offers between stories: the tab's best experiment, or, while a fault disables that, a repair that the
-   * row does not show. @returns {Offer|undefined} */
+  /** Returns what the main (forward) button offers while no story plays. That is usually the protocol's best
+   * experiment. If a fault has disabled it, it is a repair that the row does not already show.
+   * @returns {Offer|undefined} */
   offerAtRest() {
     const {actions, i18n} = this.ctx;
     if (this.offersCleanStart) return {action: 'branch.startOver', words: i18n.t('hands.clean'), isMain: true};
@@ -187,7 +190,9 @@ class Row {
     return chosen && this.offerOf(chosen);
   }
 
-  /** What the forward button offers at the end of a story that has no other ending. @returns {Offer|undefined} */
+  /** Returns the next action that the main (forward) button offers when a story ends and has no alternative outcome to
+   * show.
+   * @returns {Offer|undefined} */
   followUp() {
     const {ctx, invitations} = this;
     const {best, suggested, isBestRepeatable} = invitations;

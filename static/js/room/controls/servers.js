@@ -1,5 +1,5 @@
-/** The control *Servers*. A room's size is fixed, so another number opens another room, and the usual number leads back to the live
- * room. */
+/** The *Servers* control, which chooses the cluster's size. A room's size is fixed, so choosing a number opens a new
+ * room. Choosing the default number opens the shared live room. */
 
 import {BASE} from '../../core/base.js';
 import {isClaim} from '../../core/claims.js';
@@ -14,7 +14,8 @@ const SIZES = [3, 4, 5, 7];
 export const USUAL_SIZE = 5;
 const LIVE = 'live';
 
-/** The service in the live room that corresponds to the one on stage. The live room runs ZAB as part of ZooKeeper.
+/** Returns the name that the displayed service has in the live room. Only ZAB differs, because the live room runs it as
+ * part of ZooKeeper.
  * @param {Ctx} ctx */
 export const liveServiceOf = ({lens}) => (lens.service === 'zab' ? 'zookeeper' : lens.service);
 
@@ -40,12 +41,12 @@ class Servers {
     this.back = this.buttons[SIZES.indexOf(USUAL_SIZE)].appendChild(h('small'));
   }
 
-  /** The room's number of servers, or 0 if it is not one like the live room. */
+  /** The room's number of servers, or 0 if the room does not run all the protocols of the live room. */
   get size() {
     return hasAllTabs(this.ctx) ? (this.ctx.store.room.config.nodes?.length ?? 0) : 0;
   }
 
-  /** Whether the usual number leads back to the live cluster. */
+  /** Whether choosing the default number of servers would leave this room for the shared live room. */
   get leadsBack() {
     return this.size !== USUAL_SIZE && this.ctx.store.room.id !== LIVE;
   }
@@ -76,6 +77,7 @@ class Servers {
   }
 }
 
-/** The row puts `root` beside *Line up*, or on a phone into *Try…*, and calls `draw` with each of its own drawings.
+/** Creates the *Servers* control. The caller (row.js) places its `root` element, and calls its `draw` whenever the
+ * row's buttons are redrawn.
  * @param {Ctx} ctx */
 export const mountServers = ctx => new Servers(ctx);

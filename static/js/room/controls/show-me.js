@@ -1,4 +1,5 @@
-/** The list of *Show me…*: the tab's claims, each of which plays in a cluster of its own, and what can be shown in this one. */
+/** Draws the *Show me…* menu. It lists the tab's claims (prepared demonstrations, each in a cluster of its own), and
+ * then the experiments that can be run in the current cluster. */
 
 import {fetchJson} from '../../core/api.js';
 import {BASE} from '../../core/base.js';
@@ -16,10 +17,12 @@ import {button, h, replace} from '../../core/dom.js';
  * @property {() => unknown} press
  */
 
-/** The tab of each service that is not named after it. @type {Record<string, string>} */
+/** Maps a service to the tab under which its demonstrations are listed, where the two names differ.
+ * @type {Record<string, string>} */
 const TABS = {zookeeper: 'zab', quorum: 'nwr', 'multi-paxos': 'paxos'};
 
-/** The claims are fetched when the list is first opened. If that fails, they are fetched at its next opening.
+/** The cached list of demonstrations (claims). It is fetched when the menu is first opened, and after a failure, again
+ * at the next opening.
  * @type {{state: 'unasked'|'asked'|'failed'|'known', claims: Claim[]}} */
 const fetched = {state: 'unasked', claims: []};
 
@@ -35,7 +38,8 @@ async function fetchClaims(root, ctx) {
   ctx.playhead.changed({all: true});
 }
 
-/** Lists the tab's claims, and then the entries. Their elements stay, and so does the focus, until their words change.
+/** Draws the open menu: first the tab's demonstrations (claims), then `entries`. The elements are rebuilt only when
+ * their content changes, so that keyboard focus is not lost.
  * @param {HTMLElement} root @param {Ctx} ctx @param {Entry[]} entries */
 export function drawEntries(root, ctx, entries) {
   if (!root.closest('[open]')) return;
@@ -60,7 +64,8 @@ export function drawEntries(root, ctx, entries) {
 /** @param {string} title @param {string} [line] */
 const wordsOf = (title, line) => [h('b', {}, [title]), ...(line ? [h('small', {}, [line])] : [])];
 
-/** A claim's entry in the list. It is a link, which a class's desk intercepts to take the whole class there.
+/** Returns the menu item for a demonstration (a claim). The item is a link. In a class, the teacher's page intercepts
+ * the click and takes the whole class there.
  * @param {Ctx} ctx @param {Claim} claim */
 function itemOfClaim(ctx, {name, title, summary, lesson}) {
   const {i18n, store} = ctx;

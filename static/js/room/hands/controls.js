@@ -29,7 +29,8 @@ class Controls {
     this.clear = control('quiet', 'hands.clear');
     this.undo = control('quiet undo', 'hands.undo');
     this.share = button('quiet share', () => ctx.dialogs.exports(), [], {hidden: this.isOnDesk});
-    /** The menu has the pace too. */
+    /** A button, visible only with keyboard focus, that makes stories wait for *Next*. The menu has this setting
+     * too. */
     this.waits = button('button until-focused', () => this.toggleWaiting());
     this.bar = h('div', {class: 'hands'}, [this.pause, this.clear]);
     this.hint = h('p', {class: 'hands-hint'});
@@ -119,7 +120,8 @@ class Controls {
     set(this.undo, {'aria-disabled': may !== true, 'aria-label': name, title: may === true ? 'Ctrl+Z' : i18n.t(may)});
   }
 
-  /** Says what a pause is for, until the first mark. @param {Stages['parts'][0]['stage']} stage @param {boolean} isArranging */
+  /** Shows a hint that messages can be dropped while time is paused. It disappears once the user has marked a fault.
+   * @param {Stages['parts'][0]['stage']} stage @param {boolean} isArranging */
   drawHint({picture}, isArranging) {
     const {layers, showing, i18n} = this.ctx;
     const isOfUse = layers.isFolded && !this.isOnDesk && !picture && !showing.pair && this.targets.messageCount > 0;

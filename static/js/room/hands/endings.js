@@ -23,7 +23,7 @@ import {takeBack} from './undo.js';
 /** @import {Survival} from '../../lenses/shared/conclusions/survival.js' */
 /** `commands` are added to those of the action. `key` and `params` ask for it.
  * @typedef {{key: string, params: Fields, commands: string[], keepsSilences: boolean}} OtherEnding */
-/** A candidate for the other ending, with the ending that it should produce.
+/** Commands to try in order to give an experiment a different outcome, and the outcome (`ending`) they should produce.
  * @typedef {Omit<OtherEnding, 'keepsSilences'> & {ending: string}} Attempt */
 
 const MAX_SEARCHED_SERVERS = 7;
@@ -35,12 +35,13 @@ const commandsIn = (store, first, last) =>
     .flatMap(event => (event.kind === 'command' ? bodyOf.command(event).text : []))
     .filter(text => !text.startsWith('load ')); // the room stops its background clients by itself
 
-/** Whether a command of the action is repeated for the other ending. A time-out or a silence that only chose the first ending is
- * not.
+/** Whether a command is kept when an action is replayed for a different outcome. Forced timeouts are left out, because
+ * they chose the first outcome. So are commands that drop a server's messages, unless `keepsSilences`.
  * @param {string} text @param {boolean} keepsSilences */
 const isRepeated = (text, keepsSilences) => !text.startsWith('timeout ') && (keepsSilences || !silencedBy(text));
 
-/** Finds another ending than the one shown: the first candidate that a copy of the run confirms.
+/** Finds commands that make an action's write end differently from `shown`, for example lost instead of kept. It tries
+ * each candidate in a copy of the run, and returns the first that ends as expected.
  * @param {Ctx} ctx @param {Origin} origin @param {string} shown how its story ends @returns {Promise<OtherEnding|undefined>} */
 export async function otherEnding(ctx, origin, shown) {
   const {store, lens, story, i18n} = ctx;
@@ -74,8 +75,9 @@ const unheard = (nodes, ending, on) => ({
   ending,
 });
 
-/** The candidates that the rule gives. For a write that is safe anyway, the candidate shows it surviving without one server that
- * has it. @param {Survival} answer @param {string} shown @param {string} on */
+/** Returns the attempts that the majority rule suggests: whose messages to drop so that the write ends differently. If
+ * the write survives in any case, the attempt shows that it survives even without one server that has it.
+ * @param {Survival} answer @param {string} shown @param {string} on */
 function byRule({truth, reason, assumes, params, ranking, free, silenced}, shown, on) {
   const choice = truth === 'either' ? ranking : free;
   const leader = assumes === 'leader' ? params.node : undefined;
@@ -90,8 +92,8 @@ function byRule({truth, reason, assumes, params, ranking, free, silenced}, shown
   });
 }
 
-/** The candidates to try where no rule applies. Only the opposite ending is sought, because an equal one proves nothing. Proposers
- * and the newest histories come first.
+/** Returns the attempts to try when the majority rule predicts nothing: drop one server's messages, or make it time out
+ * early. Each aims at the opposite of the outcome `shown`. Proposers and servers with the newest histories come first.
  * @param {Experiment} action @param {Survival} answer @param {string} shown @param {string} on @returns {Attempt[]} */
 function bySearch({after, lens, asks}, {ranking}, shown, on) {
   const ending = shown === 'no' ? 'yes' : 'no';

@@ -102,7 +102,8 @@ export class Hands {
     return this.ctx.playhead.arrangement ?? [];
   }
 
-  /** Stops time at the moment on screen, which followers are told. */
+  /** Pauses the run at the moment on screen. If this page is playing a story, it reports its position in the story, so
+   * that other viewers stop there too. */
   pause() {
     const {roomPlayer} = this.ctx.playhead;
     const wasRunning = this.mode === 'running';

@@ -238,8 +238,9 @@ export async function tellLink(ctx, link) {
   }
 }
 
-/** Takes the paused room to the end of the last story, whose last sentence then stays. @param {Ctx} ctx @param {Beat} last
- * @param {number} end the time of that end. Of two sides that take turns, the first may end later */
+/** Advances the paused room to the end of a shared link's last story, and keeps that story's last sentence on screen.
+ * @param {Ctx} ctx @param {Beat} last
+ * @param {number} end when the stories end. If two protocols are shown in turn, the first may end after the second */
 async function holdRoom({store, connection}, last, end) {
   const {head: after, branch, now, transport} = store;
   if (now > end && !transport.story) return; // it has run on since an earlier reading

@@ -1,4 +1,5 @@
-/** At an experiment's answer, one press gives the same action again for its other ending, which endings.js finds. */
+/** When an experiment has shown whether a write survived, offers to replay the same action with a different outcome.
+ * endings.js finds the commands that cause that outcome. */
 
 import {failAsOffline} from '../../core/refused.js';
 import {answerIn} from '../../figure/story/motion.js';

@@ -19,7 +19,7 @@ const overlap = (a, b) =>
   Math.max(0, Math.min(a.right, b.right) - Math.max(a.left, b.left)) *
   Math.max(0, Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top));
 
-/** Puts a label under its disc, or beside or over it if it covers less there. It stays within the frame.
+/** Positions a label below, beside or above a node's disc, wherever it covers the least, and within `frame`.
  * @param {HTMLElement} label @param {DOMRect} disc @param {DOMRect} frame @param {DOMRect[]} taken the picture's texts and discs */
 function placeLabel(label, disc, frame, taken) {
   const {offsetWidth: width, offsetHeight: height} = label;
@@ -89,7 +89,8 @@ class Plans {
     return verb || (!ctx.hands?.isOffered && markOf(ctx, id) === 'timer' ? 'timer' : '');
   }
 
-  /** Where the stages have texts, and discs other than this one. @param {Element} disc */
+  /** Returns the rectangles of all texts and all other discs in the pictures, which a label should not cover.
+   * @param {Element} disc */
   takenBesides(disc) {
     const all = [...this.stages.root.querySelectorAll('svg text, svg .body')];
     return all.filter(el => el !== disc).map(el => el.getBoundingClientRect());

@@ -36,7 +36,9 @@ export function leaveSpaceToStory(ctx) {
     pressed = isBySpace && !detail && button?.matches(REPEATED) ? null : button;
   }
 
-  /** A list has closed by now, and given the focus to its own button. @param {MouseEvent} e */
+  /** After a click on a drop-down menu's item, the menu closes and its button gets the focus. So treat that button as
+   * the one that was pressed.
+   * @param {MouseEvent} e */
   function followFocus({target}) {
     const drop = /** @type {Element} */ (target).closest(BEGINS_STORY)?.closest('.drop');
     if (drop) pressed = drop.querySelector('summary');

@@ -44,7 +44,8 @@ export async function cutTelling(ctx, actions, end) {
   return telling;
 }
 
-/** Where two sides take turns on a phone, the whole experiment is told of one, then of the other, and then compared.
+/** Builds the narration of an experiment. If a phone shows two compared protocols one at a time, the narration covers
+ * the whole experiment for the first, then for the second, and ends with a comparison.
  * @param {Parameters<typeof cutTelling>} how @returns {Promise<Telling>} */
 export async function cutTellingOfBoth(...[ctx, actions, end]) {
   const {showing} = ctx;

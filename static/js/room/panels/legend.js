@@ -1,4 +1,5 @@
-/** The help sheet's small drawings. They are made of the ring's own shapes, so they look as the stage does. */
+/** Draws the small symbols in the help panel's legend. They reuse the real picture's shapes, so that the two look
+ * alike. */
 
 import {svg} from '../../core/dom.js';
 import {drawShapes} from '../../figure/board/shapes.js';
@@ -26,7 +27,8 @@ const smallDisc = x => at({x, y: 0}, [circle(20, 'solid tone-node')]);
 
 const way = stroke('M-70 0H70', 'muted', 3, {opacity: 0.5});
 
-/** The drawings, by the key of their texts, `help.KEY` and `help.KEY.text`. @type {Record<string, Shape[]>} */
+/** The legend's drawings. For each KEY, the title is the text `help.KEY` and the explanation is `help.KEY.text`.
+ * @type {Record<string, Shape[]>} */
 const DRAWINGS = {
   node: [server('up')],
   leader: [at({x: 0, y: 14}, [server('up', {hasCrown: true})])],

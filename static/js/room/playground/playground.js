@@ -38,8 +38,9 @@ export class Playground extends ToldPlayground {
     this.offered = 'try-failed';
   }
 
-  /** Whether the playground can be used in this run. It cannot in a prepared run other than a claim, in a store with other rules,
-   * or where messages are delivered by hand or servers are played. */
+  /** Whether the quorum playground can be used in this run. It cannot in a lesson or scenario (except those of
+   * *Show me…*), if the quorum store has non-default options or too many servers, or if users deliver messages or act
+   * as servers. */
   get fitsRun() {
     const {showing, store, lenses, narrator, direction, playhead, players} = this.ctx;
     if (playhead.shown.view?.network.manual || Object.keys(players ?? {}).length) return false;

@@ -63,7 +63,9 @@ export async function sourceOnScreen(ctx) {
   return experimentSource(ctx, experiment);
 }
 
-/** A claim that nobody has touched is shared by its own address. @param {Ctx} ctx @param {string} name @returns {Promise<Source>} */
+/** Returns what to share for a *Show me…* demonstration in which nobody has acted: its scenario, with `/show/NAME` as
+ * the link.
+ * @param {Ctx} ctx @param {string} name @returns {Promise<Source>} */
 async function claimSource({store, i18n}, name) {
   const source = await scenarioSource(name, store.room.title?.[i18n.lang()] ?? name);
   return {...source, link: async () => homeAddress() + claimAddress(name)};

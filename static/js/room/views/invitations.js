@@ -1,4 +1,5 @@
-/** The invitations: the large buttons that fit the open tab and what is going on. */
+/** Draws the invitations: the large action buttons, such as a write or a crash. Which ones are offered depends on the
+ * protocol and on the cluster's state. */
 
 import {askedAfter, invitationId, offered, toAction} from '../actions/invitations.js';
 import {labelButton} from '../../core/button-label.js';
@@ -85,7 +86,8 @@ export class Invitations {
     this.list.style.setProperty('--widest-ems', Math.max(1, ...widths).toFixed(2));
   }
 
-  /** Hides the button of an action, because the forward button offers it already. @param {string} action */
+  /** Shows all buttons except the one for `action`, because the main (forward) button already offers that action.
+   * @param {string} action */
   leaveOut(action) {
     /** @type {HTMLElement|null} */ let next = null;
     for (const {id, el} of this.buttons.toReversed()) {
@@ -95,7 +97,8 @@ export class Invitations {
     }
   }
 
-  /** A button's full text, and the short form for a narrow button, if it has one.
+  /** Returns a button's full text (`title`) and the text to print on it (`label`), which is a short form if space is
+   * tight.
    * @param {Invitation} invitation @param {Record<string, any>} params */
   wordsOf({name}, params) {
     const {lenses, lens, i18n} = this.ctx;

@@ -11,10 +11,11 @@ import {inHeader} from '../../pages/frame.js';
 /** The live room's services, in the order of the header's links (`TABS` in app/rendering/navigation.py).
  * The variant comes last, so that no tab moves when it appears. */
 const OF_SITE = ['2pc', '3pc', 'paxos', 'raft', WITH_TREE, 'quorum', 'multi-paxos'];
-/** Without *Details*, Multi-Paxos has a tab only while it is shown. *Show me…* on the tab of Paxos leads to it. */
+/** Multi-Paxos is a variant of Paxos, and is reached from the *Show me…* menu of Paxos. It has a tab of its own only
+ * while it is shown, or while *Details* is on. */
 export const VARIANT = {service: 'multi-paxos', of: 'paxos'};
 
-/** Whether the room runs all that the header links to. @param {Ctx} ctx */
+/** Whether the room runs every protocol that the site's header links to. @param {Ctx} ctx */
 export const hasAllTabs = ({lenses}) => OF_SITE.every(name => lenses.names.includes(name));
 
 export class LensTabs {
@@ -25,7 +26,7 @@ export class LensTabs {
     this.drawn = '';
   }
 
-  /** Whether the room's tabs take the place of the header's links. */
+  /** Whether the room has a tab for every protocol, so that its tabs replace the header's links. */
   get isWhole() {
     return hasAllTabs(this.ctx);
   }

@@ -235,7 +235,7 @@ function focusItem(item) {
 
 /** @typedef {{left: number, right: number, top: number, bottom: number}} Box */
 
-/** What a menu avoids, in the ring and in *Details*. */
+/** Selects the elements that a pop-up menu should not cover, in both the ring picture and the *Details* picture. */
 const KEPT_FREE = '.node .body, .client .body, .ring-picture .client, .caption-words';
 const LESS_IMPORTANT = '.label, [data-label], .shelf-card';
 

@@ -75,7 +75,8 @@ export class TopBar {
     ctx.connection.subscribe(() => this.draw());
   }
 
-  /** With more than two protocols, side by side begins with a question. */
+  /** The id of the action for the side-by-side button. With more than two protocols, it usually asks first which to
+   * compare (`page.compare`). Otherwise it toggles the side-by-side view at once (`page.pair`). */
   get pairAction() {
     const {showing, lenses, layers} = this.ctx;
     return showing.pair || lenses.names.length < 3 || layers.isLed ? 'page.pair' : 'page.compare';
@@ -237,7 +238,8 @@ function skipToStage(e) {
   document.getElementById('stage')?.focus();
 }
 
-/** The forward button, or else the first that is shown of the large buttons, a class's cards, and the controls of time.
+/** Handles the skip link. It focuses the first visible one of: the main (forward) button, the action buttons, a class's
+ * buttons, and the playback controls.
  * @param {Event} e */
 function skipToActions(e) {
   e.preventDefault();

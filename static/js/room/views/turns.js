@@ -15,8 +15,9 @@ import {lookAhead} from '../../figure/story/sources.js';
 /** @import {Narration} from '../../figure/story/types.js' */
 /** @import {Plan} from '../../figure/story/plan.js' */
 
-/** Whether an action's requests went to both protocols, or it made none. A request that was made before the comparison began has no
- * second story. @param {Ctx} ctx @param {Plan} action */
+/** Whether an action concerns both compared protocols: it sent requests to both, or to neither. A request made before
+ * the comparison began went to only one protocol, so the other has no story about it.
+ * @param {Ctx} ctx @param {Plan} action */
 function isOfBoth({store, showing, lenses}, {origin}) {
   const events = origin.actions.flatMap(([first, last]) => store.range(first, last));
   const asked = new Set(events.flatMap(({kind, service}) => (kind === 'request' ? lenses.of(service).service : [])));
@@ -52,7 +53,7 @@ export class Turns {
     return showing.isByTurns && showing.names.join() === this.pair && this.action?.branch === store.branch;
   }
 
-  /** The service whose story is still to come, if any. */
+  /** The compared protocol whose story of the latest action has not been shown yet, if any. */
   get next() {
     return this.isCurrent ? this.ctx.showing.names.find(name => !this.had.has(name)) : undefined;
   }

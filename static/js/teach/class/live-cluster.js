@@ -1,4 +1,4 @@
-/** Takes a class from the teacher's desk to its live clusters, and offers that wherever no prepared screen is shown. */
+/** Lets the teacher move the whole class to a live cluster, and offers that whenever no prepared screen is shown. */
 
 import {BASE} from '../../core/base.js';
 import {isClaim} from '../../core/claims.js';
@@ -26,8 +26,9 @@ function goLive(view, service, picture, servers = USUAL_SIZE) {
   view.press('live', `${service}${picture ? `/${picture}` : ''}${servers === USUAL_SIZE ? '' : `@${servers}`}`);
 }
 
-/** Makes the header's tabs, the numbers of servers and the claims lead the whole class there. Once a live cluster is on
- * the stage, the tabs are its own. @param {LeadView} view */
+/** Makes the teacher's choice of a tab, a cluster size or a *Show me…* demonstration move the whole class there. Once
+ * the class is in a live cluster, the tabs only switch between that cluster's protocols.
+ * @param {LeadView} view */
 export function connectTabs(view) {
   const {ctx, model} = view.desk;
   const isFree = () => !model.everybody.plan && !model.everybody.ended;
@@ -49,7 +50,9 @@ export function connectTabs(view) {
   addEventListener('click', e => followLink(view, e), {capture: true, signal: ctx.signal});
 }
 
-/** A link to a tab in the header, or to a claim, as the search has them. @param {LeadView} view @param {MouseEvent} e */
+/** Intercepts the teacher's click on a link to a header tab or to a *Show me…* demonstration, such as a search result.
+ * It takes the class there instead of leaving the page.
+ * @param {LeadView} view @param {MouseEvent} e */
 function followLink(view, e) {
   const {ctx, model} = view.desk;
   const link = e.target instanceof Element && e.target.closest('a');
@@ -68,8 +71,8 @@ function followLink(view, e) {
   else goLive(view, service, picture);
 }
 
-/** Starts the story of a claim when the class arrives at it, which has waited on its own branch. No other story begins by itself in
- * a class.
+/** Starts the narration of a claim (a *Show me…* demonstration) when the class arrives at it, once for each branch. No
+ * other story starts automatically in a class.
  * @param {import('./desk.js').Desk} desk @param {import('../../figure/story/room-player.js').RoomPlayer} player of its room */
 export function tellClaims(desk, player) {
   const {store, playhead, connection, lenses, showing} = player.ctx;

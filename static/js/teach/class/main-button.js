@@ -1,12 +1,15 @@
-/** The desk's main button, which does what a clicker's forward key does. Like a room's forward button, it ignores a press that
- * comes just after it has changed its meaning, as when a crash turns *Back to the plan* into the offer of a vote. */
+/** The main button on the teacher's page, which does the same as a presentation remote's forward key. It ignores a
+ * press that comes just after its meaning has changed, as when a crash turns *Back to the plan* into the offer of a
+ * vote. */
 
 import {html} from '../../../vendor/lit-html/lit-html.js';
 import {SETTLING_MS} from '../../figure/story/forward.js';
 
-/** The label while it is not yet known what the next press does. */
+/** The key of the button's label while it is not yet known what the next press will do. */
 const COMING = 'class.story.coming';
-/** By label. All other labels mean “go on”, so quick presses through a lesson all count. @type {Record<string, string>} */
+/** The meaning of the button for each label key. All other labels mean “go on”, so that quick presses through a lesson
+ * are not ignored when only the label changes.
+ * @type {Record<string, string>} */
 const MEANINGS = {
   'class.detour.lesson': 'return',
   'class.detour.plan': 'return',
@@ -18,9 +21,9 @@ export class MainButton {
   /** @param {import('./lead.js').LeadView} view */
   constructor(view) {
     this.view = view;
-    /** Empty until the button has had a label. */
+    /** What a press does now: a value of `MEANINGS`, or 'go-on'. It is '' until the button has had a label. */
     this.meaning = '';
-    /** The wall time until which it ignores presses. */
+    /** The time, as from `performance.now()`, until which the button ignores presses. */
     this.settlesAt = 0;
   }
 

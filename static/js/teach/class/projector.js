@@ -135,7 +135,8 @@ export class ProjectorView {
     return html`${this.content()}${this.display.template()}`;
   }
 
-  /** The wall has no header, so a claim's name stands in the picture's corner. */
+  /** Returns the title of the current *Show me…* demonstration for the picture's corner, because the projector's page
+   * has no header to show it. */
   claimTitle() {
     const {ctx, model, stage} = this.desk;
     if (!stage || !isClaim(ctx.store) || !model.everybody.cluster || model.question) return nothing;

@@ -13,8 +13,9 @@ import {ScriptCaption} from './scriptcaption.js';
 
 /** @import {Desk} from './desk.js' */
 
-/** Students choose among all messages by their words, which only *Details* has. A plan's question may be about any entry of
- * the logs. Every other question keeps the picture at which it was asked.
+/** Returns the kind of picture that a question needs, or '' to keep the current one. A question about messages needs
+ * *Details*, the only picture that labels all messages. A planned question needs the logs lined up, because it may be
+ * about any entry.
  * @param {{kind: string, planned: boolean}|null|undefined} question */
 function pictureFor(question) {
   if (question?.kind === 'message') return 'details';

@@ -10,7 +10,7 @@ import {fresh} from './part.js';
 /** @import {Claim} from '../../core/claims.js' */
 /** @import {Editor} from './edit-main.js' */
 /** @typedef {Record<string, string>} Texts */
-/** Only a claim of *Show me…* has other `names`.
+/** A lesson or scenario that a teacher can add to a plan. Only *Show me…* demonstrations have alternative `names`.
  * @typedef {{kind: 'lesson'|'scenario', name: string, title: Texts, summary?: Texts, names?: string[], services: string[],
  *   still: string}} Offer */
 
@@ -82,8 +82,8 @@ export class PartSearch {
     return services.map(name => (i18n.has(`protocol.${name}`) ? i18n.t(`protocol.${name}`) : name));
   }
 
-  /** Those that have every word, in either language. Those with more of the words in their names come first,
-   * and among them the claims. */
+  /** The lessons and scenarios that match every word of the query, in either language. Those with more of the words in
+   * their titles or alternative names come first. In a tie, *Show me…* demonstrations come first. */
   get found() {
     const words = this.query.toLowerCase().split(/\s+/).filter(Boolean);
     const count = (/** @type {string[]} */ texts) =>

@@ -12,10 +12,12 @@ import {logsBoard} from './logs.js';
 /** The fields of a state that has terms. Without one, an entry's era is only its colour. */
 const TERMS = ['currentTerm', 'term'];
 
-/** How a shelf's cell looks on the board. @type {Record<string, BoardCell['look']>} */
+/** Maps the style of a cell beside a server (on its shelf) to the style of that cell in the table (the board).
+ * @type {Record<string, BoardCell['look']>} */
 const LOOKS = {solid: 'solid', pale: 'solid', dashed: 'dashed', outline: 'hollow', bare: 'none'};
 
-/** A table with one column for each key of the shelves' cells. @param {Moment} moment @returns {Board} */
+/** Builds the table of all servers' state from their shelves: one row per server, and one column per cell key.
+ * @param {Moment} moment @returns {Board} */
 function boardOfShelves(moment) {
   const {servers = {}} = moment.lens.shelves?.(moment, {named: {}, opening: null, ending: null, told: []}) ?? {};
   const cellsOf = (/** @type {string} */ id) => servers[id]?.cells ?? [];
@@ -27,7 +29,9 @@ function boardOfShelves(moment) {
   return {kind: 'state', columns: [...titles].map(([key, title]) => ({key, title})), rows};
 }
 
-/** The cells of its shelves, if it has any; else its logs, if it keeps any and they are not drawn as a tree; else a table of its state. @param {Moment} moment @returns {Board} */
+/** Builds the default table of all servers' state. It shows the cells of the protocol's shelves, if it has shelves.
+ * Otherwise it shows the logs, if there are any and they are not drawn as a tree, or else the state's fields.
+ * @param {Moment} moment @returns {Board} */
 export function plainBoard(moment) {
   if (moment.lens.shelves) return boardOfShelves(moment);
   const facts = moment.members.map(id => factsOf(moment, id));

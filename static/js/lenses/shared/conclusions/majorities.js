@@ -55,8 +55,8 @@ export function truthOf(ranking) {
   return deciders.every(it => it.has) ? 'yes' : deciders.some(it => it.has) ? 'either' : 'no';
 }
 
-/** Returns the fewest servers to silence so that every remaining majority keeps the write (`isKept`) or loses it. Returns
- * null if no majority gives that ending.
+/** Returns the fewest servers whose messages must be dropped so that every remaining majority keeps the write (if
+ * `isKept`) or loses it (if not). Returns null if no majority gives that outcome.
  * @param {Ranking} ranking @param {boolean} isKept @param {string} [leader] the current leader, which must be silenced too */
 export function silencesFor({servers, need}, isKept, leader) {
   const deciders = decidersOf({servers: servers.filter(({id}) => id !== leader), need});

@@ -36,8 +36,9 @@ function harmlessDelay({lens}) {
 export const isUsual = (scene, rules) =>
   isPlain(scene, rules, harmlessDelay(scene)) && allVote(scene) && !trapped(scene).length;
 
-/** Predicts whether the entry at stake survives an action's faults and timeouts. If there is no such prediction, it looks
- * at the first write that a leader appends during the run, and returns that write's prediction if it is sure to be lost.
+/** Predicts whether the log entry that the story follows survives an action's faults and timeouts. If that gives no
+ * prediction, it looks at the first write that a leader appends during the run, and returns that write's prediction if
+ * it is sure to be lost.
  * @param {Copying} kind @param {Experiment} experiment @param {Run} [run] @returns {Survival|null} */
 export function survivalOfEntry(kind, experiment, run) {
   const found = experiment.faults.length || experiment.timers.length ? survivalAfter(kind, experiment) : null;
@@ -48,9 +49,9 @@ export function survivalOfEntry(kind, experiment, run) {
   return later?.truth === 'no' ? later : null;
 }
 
-/** Predicts the fate of one entry just after an action. It prefers an entry that a reconnected or restarted server is going
- * to lose. Otherwise it takes the entry at stake, and returns null if the leader or at least half of the connected servers
- * already know its fate.
+/** Predicts whether one log entry survives, just after an action. It prefers an entry that a reconnected or restarted
+ * server is going to lose. Otherwise it takes the entry that the story follows, and returns null if the leader or at
+ * least half of the connected servers already know whether that entry survives.
  * @param {Copying} kind @param {Pick<Experiment, 'before'|'after'|'timers'>} experiment @returns {Survival|null} */
 function survivalAfter(kind, {before, after: scene, timers}) {
   const {lens} = scene;

@@ -14,8 +14,9 @@ const electionsIn = (run, rule) => run.all(rule).slice(run.isConcluded ? -1 : 0)
 export const candidacyOf = (cues, won) =>
   cues.filter(({phase, params}) => phase === 'candidate' && params.node === won.node).slice(-1);
 
-/** Whether a step of an election depends on which servers vote. If servers have been silenced to force an ending, the story
- * keeps only these steps, because the others are the same for any voters. @param {Cue} step */
+/** Whether a step of an election's story depends on which servers vote. If the user has dropped some servers' messages
+ * to force an outcome, the story keeps only these steps, because the others are the same for any voters.
+ * @param {Cue} step */
 const dependsOnVoters = ({phase}) => phase === 'votes';
 
 /**

@@ -85,8 +85,9 @@ export function entryFates(log, run) {
   return atStake.flatMap(entry => survivalSentence(log, run, entry) ?? []).slice(-1);
 }
 
-/** Returns the sentence that says that the write at stake stays undecided for lack of a majority, or null if that is not
- * so. @param {Log} log @param {Run} run */
+/** Returns the sentence that says that the story's write stays undecided for lack of a majority. Returns null if the
+ * write is decided, or if a majority is left.
+ * @param {Log} log @param {Run} run */
 export function undecidedEntry(log, run) {
   const scene = run.sceneAt(run.end);
   const entry = entryAtStake(log, scene);

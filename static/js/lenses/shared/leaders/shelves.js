@@ -1,5 +1,5 @@
-/** The shelves of Raft, Multi-Paxos and ZAB. They show the same positions of every log, with outlines and notes that let
- * a viewer follow the story without reading its caption. */
+/** Builds the shelves (the cells drawn beside each server) for Raft, Multi-Paxos and ZAB. They show the same positions
+ * of every log, with outlines and notes that let a viewer follow the story without reading its caption. */
 
 import {entryText} from '../boards/logs.js';
 import {Moment} from '../boards/moment.js';
@@ -14,7 +14,8 @@ import {linedPositions, shelfPositions} from './positions.js';
  * which servers are still reachable. */
 const DECIDING = /\.(votes|promises|copies|synced)$/;
 
-/** Caches the position of the entry at stake in a story's last view. @type {WeakMap<View, number>} */
+/** For a story's last view, caches the log position of the entry that the story follows.
+ * @type {WeakMap<View, number>} */
 const endingStakes = new WeakMap();
 
 /** Returns a line such as “leader · term 2”, with the role in bold.
@@ -59,8 +60,8 @@ export class LogShelves {
     this.winner = this.now.alive.filter(id => this.hasWon(id)).sort((a, b) => eraOf(b) - eraOf(a))[0] ?? '';
   }
 
-  /** Returns the entry at stake with its position. If no log has it any more, it is taken from the story's latest moment at
-   * which one did. Returns null if there is no such entry.
+  /** Returns the log entry that the story follows (the entry at stake), with its position. If no log has it any more,
+   * it is taken from the story's latest moment at which a log did. Returns null if there is no such entry.
    * @param {import('../stake-types.js').Stake|null|undefined} stake */
   entryAtStake(stake) {
     if (!stake?.entry) return null;
@@ -112,8 +113,8 @@ export class LogShelves {
     };
   }
 
-  /** Returns the position that the entry at stake has at the story's end, or 0. It is used while no log has the entry
-   * yet. */
+  /** Returns the log position that the story's entry will have when the story ends, or 0. It is used while no log has
+   * that entry yet. */
   comingPosition() {
     const {moment, now, opening, ending, kind} = this;
     if (ending === now) return 0;
@@ -142,8 +143,9 @@ export class LogShelves {
     };
   }
 
-  /** Returns the number of supporters that a leader's rim shows. It is the story's latest tally for that leader, such as
-   * its votes or the copies of an entry, so that the rim agrees with the band around the majority. @param {string} id */
+  /** Returns the number of supporters to draw around a leader's disc. It is the story's latest count for that leader,
+   * such as its votes or the copies of an entry, so that it agrees with the majority that the picture highlights.
+   * @param {string} id */
   counted(id) {
     const {slots, band} = this.told.findLast(it => it.band || (it.slots && DECIDING.test(it.slots.label))) ?? {};
     if (band) return band.node === id ? band.members.length : 0;
@@ -206,8 +208,8 @@ export class LogShelves {
     return entry.name ? {text: entry.name, label: command} : {text: command};
   }
 
-  /** Returns an entry's colour. A different uncommitted write at the position of the entry at stake is purple, to show that
-   * the two compete.
+  /** Returns an entry's colour. An uncommitted write that competes for the same position as the entry that the story
+   * follows is purple.
    * @param {Entry} entry @param {number} position @param {boolean} isCommitted @returns {import('../shelf-types.js').Tone} */
   toneOf(entry, position, isCommitted) {
     if (this.isAtStake(entry)) return 'stake';
@@ -239,8 +241,8 @@ export class LogShelves {
   /** @param {string} id @param {number} position */
   isPointed = (id, position) => this.pointed.some(([node, key]) => node === id && Number(key) === position);
 
-  /** Returns a cell's outline, notes and discarded entry. A cell that the sentence points at is outlined, unless the
-   * sentence points only at the entry at stake, which already stands out by its colour.
+  /** Returns a cell's outline, notes and discarded entry. A cell that the current sentence refers to is outlined,
+   * unless the sentence refers only to the entry that the story follows, which already stands out by its colour.
    * @param {string} id @param {number} position @returns {Partial<Cell>} */
   marks(id, position) {
     const isCompared = this.pointed.some(([node, key]) => !this.isAtStake(this.now.at(node, Number(key))));
@@ -270,7 +272,7 @@ export class LogShelves {
     };
   }
 
-  /** Returns the note that explains why the entry at stake survives an election or not: “had it” or “lacked …” on the
+  /** Returns the note that explains why the story's entry survives an election or not: “had it” or “lacked …” on the
    * winner, or “reported it” on the server from which the winner got the entry.
    * @param {string} id @returns {Partial<Cell>} */
   reason(id) {
@@ -288,8 +290,9 @@ export class LogShelves {
     return isLacking ? {note: t('board.shelf.lacked', {entry: stake.title})} : {};
   }
 
-  /** Returns the badge “committed” if this server is the one that shows it. That is the leader if it knows that the entry
-   * at stake is committed, and otherwise the first server that knows. @param {string} id @returns {Partial<Cell>} */
+  /** Returns the badge “committed” for the story's entry, if this server is the one to show it. Only one server does:
+   * the leader if it knows that the entry is committed, and otherwise the first server that knows.
+   * @param {string} id @returns {Partial<Cell>} */
   verdict(id) {
     const {stake, now, moment, kind} = this;
     const knowing = now.alive.filter(node => stake?.tags[node]?.look === 'final');

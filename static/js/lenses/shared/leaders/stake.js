@@ -92,7 +92,7 @@ function reasonFor(entry, opening) {
   return knowing.length && scene.up.some(lacks) ? LAGGING : 0;
 }
 
-/** Returns the entry at stake, or undefined if the write in question is not in any log yet.
+/** Returns the log entry that the story follows, or undefined if that write is not in any log yet.
  * @param {Logs[]} all the logs at the story's moments, from the present back to its beginning @param {Named} named */
 function followed(all, {place, op, client, column}) {
   const [now, opening] = [all[0], all[all.length - 1]];
