@@ -5,7 +5,8 @@ import {button, h, text} from '../core/dom.js';
 import {isShellOpen, isShortcut, isWithAlt, keyOf} from '../core/keys.js';
 
 /** @import {I18n} from '../types.js' */
-/** A stage, and the words that go with its picture. @typedef {{stage: import('./stage-types.js').LiveStage, words: string}} Captioned */
+/** A stage, and the caption that is shown with it.
+ * @typedef {{stage: import('./stage-types.js').LiveStage, words: string}} Captioned */
 
 /** @type {Set<Asking>} */ const askings = new Set();
 

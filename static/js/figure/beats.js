@@ -61,8 +61,8 @@ function stressOf({stress = {}, predict, after}, beat, words, isAsked) {
 /** @param {Said['en']} words @returns {import('./stage/direction.js').Objects} */
 const namedIn = words => words.flatMap(part => (typeof part === 'string' ? [] : [[part[1], part[2]]]));
 
-/** Returns, for each sentence of a step, the parts of the board that it points at. In a class, questions are plain text and
- * have no pointers of their own. @param {Step & {predict?: any}} step */
+/** Returns, for each sentence of a lesson's step, the parts of the board that it points at. In a live class, questions are
+ * plain text and point at nothing themselves. @param {Step & {predict?: any}} step */
 function pointersOf(step) {
   const {beats = [], after, predict} = step;
   const last = beats.at(-1) ?? step;

@@ -1,5 +1,5 @@
-/** Chooses which picture a stage shows: the ring, the lined-up logs or *Details*. The choice uses nothing that changes
- * between two sentences, so the picture stays the same throughout a story or a step. */
+/** Chooses which picture a stage shows: servers in a ring, servers in rows with their logs, or the *Details* view. The choice
+ * uses nothing that changes between two sentences, so the picture stays the same throughout a story or a step. */
 
 import {serversOf} from '../core/leaders.js';
 import {columnOf, pointersIn} from './pointers.js';
@@ -38,9 +38,9 @@ export function choosePicture({hasShelves, hasLogs, servers, clients = [], point
   return (wantsLines ?? needsLines) ? 'lined' : 'ring';
 }
 
-/** Returns what the sentences of the page's lesson step or scenario point at, or undefined for a generated story. In a
- * room, a scenario's pointers still count after the user has acted, so the picture does not change. In a class, acting
- * leaves the scenario and starts a story. @param {Ctx} ctx @returns {Occasion['pointers']} */
+/** Returns what the sentences of the page's lesson step or scenario point at, or undefined for a generated story. In a room,
+ * the scenario's pointers are still returned after the user has acted, so that the picture does not change. In a live class,
+ * an action leaves the scenario and starts a generated story. @param {Ctx} ctx @returns {Occasion['pointers']} */
 function pointersOn({direction, store, narrator, showing, layers}) {
   if (layers?.neededPicture === 'lined') return [];
   if (direction?.pointers) return direction.pointers;
@@ -49,7 +49,7 @@ function pointersOn({direction, store, narrator, showing, layers}) {
   return scenario && !isDetour ? pointersIn(script) : undefined;
 }
 
-/** Whether a protocol can be drawn with shelves, in the ring or lined up. @param {Lens} lens */
+/** Whether a protocol can be drawn with shelves, the few cells of state beside each server. @param {Lens} lens */
 export const hasShelves = lens => Boolean(lens.shelves) && !lens.mountPicture;
 
 /** Whether the switch *Details* is on. Pages other than rooms have no such switch. @param {Pick<Ctx, 'layers'>} ctx */

@@ -1,4 +1,4 @@
-/** The stage that choice.js asks for. When a moment needs another picture, a stage of the other class takes its place. */
+/** Wraps the stage that choice.js selects, and replaces it with a stage of the other class when the selection changes. */
 
 import {pictureIn} from './choice.js';
 import {WITH_ROW} from './lenses.js';
@@ -6,8 +6,9 @@ import {WITH_ROW} from './lenses.js';
 /** @import {Changed, Ctx, Shown, View} from '../types.js' */
 /** @import {LiveStage} from './stage-types.js' */
 
-/** The stages that a page has. Without `RingStage`, it has only the picture `details`. Without `Stage`, it fetches that when it
- * is wanted. @typedef {{RingStage?: typeof import('./ring/live.js').RingStage, Stage?: typeof import('./stage/stage.js').Stage}} Kinds */
+/** The stage classes that a page has loaded. Without `RingStage`, the page always shows the picture `details`. If `Stage` is
+ * missing, it is fetched when first needed.
+ * @typedef {{RingStage?: typeof import('./ring/live.js').RingStage, Stage?: typeof import('./stage/stage.js').Stage}} Kinds */
 /** @typedef {NonNullable<Kinds[keyof Kinds]>} Kind */
 
 /** @param {Kinds} kinds */
@@ -15,7 +16,7 @@ export async function loadDetails(kinds) {
   kinds.Stage ??= (await import('./stage/stage.js')).Stage;
 }
 
-/** Fetches *Details* if one of these services has it, so that the first frame need not wait.
+/** Loads the code of the *Details* picture if any of these services needs it, so that the first frame need not wait.
  * @param {Kinds} kinds @param {Ctx} ctx @param {string[]} services @param {View|null} view */
 export async function loadDetailsFor(kinds, ctx, services, view) {
   if (services.some(name => pictureIn(ctx, view, ctx.lenses.of(name)) === 'details')) await loadDetails(kinds);
@@ -36,7 +37,8 @@ export class ChosenStage {
     /** @type {LiveStage} */ this.stage = new First(holder, ctx);
   }
 
-  /** The class of stage that this moment needs, or undefined while that or the lens is on its way. @param {Shown} shown */
+  /** Returns the stage class that this moment needs, or undefined while that class or the protocol's lens is loading.
+   * @param {Shown} shown */
   kindFor({view}) {
     const {ctx, kinds, service} = this;
     if (!kinds.RingStage) return kinds.Stage;
@@ -47,7 +49,7 @@ export class ChosenStage {
     return kinds.Stage;
   }
 
-  /** After a failure, it is tried again at the next change of tab or view. */
+  /** Loads the code of the *Details* picture, and redraws. A failed load is retried at the next change of tab or view. */
   async fetchDetails() {
     const {playhead, actions, i18n} = this.ctx;
     if (this.isFetching) return;
@@ -68,7 +70,8 @@ export class ChosenStage {
     this.stage.draw(shown, isOther ? {...changed, all: true, size: true} : changed);
   }
 
-  /** A new element drops the old stage's listeners. The keyboard's focus stays on the stages. @param {Kind} Kind */
+  /** Replaces the stage with a new instance of `Kind`. Its element is replaced too, which drops the old event listeners. If the
+   * keyboard focus was inside, it moves to the container of the stages. @param {Kind} Kind */
   replaceStage(Kind) {
     const [old, holder] = [this.holder, /** @type {HTMLElement} */ (this.emptyHolder.cloneNode())];
     /** @type {HTMLElement|null} */ const stages = old.closest('.stages');

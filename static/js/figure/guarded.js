@@ -11,10 +11,11 @@ const SHIPPED = new Set(Object.values(shipped));
 /** Questions whose answers the views use without checking them. */
 const LISTS = ['lines', 'signs', 'marks', 'operations'],
   OBJECTS = ['message', 'messageParams', 'cell', 'fields', 'board'];
-/** A lens that answers none of these says nothing about what its nodes hold. */
+/** The lens methods that describe what a node stores. If a lens defines none of them, its nodes show their raw fields. */
 const HOLDINGS = /** @type {const} */ (['board', 'shelves', 'lines', 'centre', 'holding', 'apples', 'entries']);
 
-/** What is wrong with an answer, or undefined. @param {string} name of the question @param {unknown} result */
+/** Returns an error message if the lens method `name` returned an invalid result, and otherwise undefined.
+ * @param {string} name of the question @param {unknown} result */
 function faultOf(name, result) {
   if (name === 'shelves') return shelvesFault(result);
   if (name === 'cargo') return cargoFault(result);

@@ -15,7 +15,8 @@ export function directingSteps(script = []) {
   return steps.length ? steps.map(({say, point, topics, rest}) => ({say, point, topics, rest})) : undefined;
 }
 
-/** Returns the list of pointers of each sentence of a script that has any. @param {ScriptStep[]} [script] */
+/** Returns the `point` list (the things to highlight) of each step of a script that has such a list.
+ * @param {ScriptStep[]} [script] */
 export const pointersIn = (script = []) => script.flatMap(({point}) => (point ? [point] : []));
 
 /** @param {ScriptStep[]} script @param {Record<string, string>} words */
@@ -41,7 +42,7 @@ function kindOf(name, {nodes}) {
 /** The number of the log's column that a name means or lies in, or NaN. @param {string} name */
 export const columnOf = name => Number(/^(?:column|\S+ at) (\d+)$/.exec(name)?.[1]);
 
-/** Guesses the pointers for a sentence of a scenario that has none. They cover every capitalised word, which may be a
+/** Guesses what to highlight for a scenario's sentence that has no `point` list: every capitalised word, because it may be a
  * message type, and all facts about the servers that the sentence names.
  * @param {string[]} spelled its words @param {View} view @returns {Pick<ScriptStep, 'point'|'topics'>} */
 function guessedPointers(spelled, {nodes}) {

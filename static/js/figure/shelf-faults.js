@@ -17,7 +17,7 @@ const oneOf = (value, path, names) =>
 const listFault = (list, path, check) =>
   Array.isArray(list) ? list.map((it, i) => check(it, `${path}[${i}]`)).find(Boolean) : fault(path, 'a list', list);
 
-/** A piece of a role, or a cell: both have a text and may have a tone. @type {Check} */
+/** Checks the `text` and optional `tone` of a cell, or of one part of a role label. @type {Check} */
 function textFault(part, path) {
   if (typeof part?.text !== 'string') return fault(`${path}.text`, 'a string', part?.text);
   return oneOf(part.tone ?? 'ink', `${path}.tone`, TONES);

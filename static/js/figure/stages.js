@@ -16,7 +16,8 @@ import {ChosenStage} from './chosen-stage.js';
 /** @import {Changed, Ctx, Shown} from '../types.js' */
 /** @import {Kinds} from './chosen-stage.js' */
 
-/** The rows of a board, by which a short window's stage grows. A ring is about as high as the fewest. */
+/** In a short window, a stage's height grows with its number of servers, clamped to this range. A ring is about as tall as a
+ * board of `FEWEST_ROWS` rows. */
 const FEWEST_ROWS = 5,
   MOST_ROWS = 9;
 

@@ -73,9 +73,8 @@ function plainSituations(lens, scene) {
     .flatMap(told => (told.key in PLAIN_SITUATIONS ? [{...told, key: PLAIN_SITUATIONS[told.key]}] : []));
 }
 
-/** Returns a shelf with one cell, which shows the server's value instead of its log. A server outside the cluster's
- * configuration gets no cell.
- * @param {Moment} moment @param {string} id
+/** Returns a single cell that shows the server's value instead of its log. A server outside the cluster's configuration gets no
+ * cell. @param {Moment} moment @param {string} id
  * @returns {Shelf} */
 function valueShelf(moment, id) {
   const {lens, i18n, members} = moment;
@@ -96,7 +95,7 @@ function valueShelf(moment, id) {
   };
 }
 
-/** Returns a shelf that shows only a node's state, without the label that gives its cause. A crashed node's cells are
+/** Returns a node's cells with only its state, without the labels that explain how it got there. A crashed node's cells are
  * emptied and only the bold part of its role is kept, because the lesson has not explained disks yet.
  * @param {Shelf} shelf @param {boolean} isCrashed @returns {Shelf} */
 function stateShelf(shelf, isCrashed) {

@@ -1,5 +1,5 @@
-/** Converts a sentence of a lesson or a scenario, with the things that it points at, into a beat. The stage can then
- * draw it in the same way as a sentence of a generated story. */
+/** Converts a hand-written sentence of a lesson or a scenario, with the things that it points at, into a beat (one step of a
+ * story). The stage can then draw it in the same way as a sentence of a generated story. */
 
 import {Moment} from '../../lenses/shared/boards/moment.js';
 import {slotsOf} from '../../lenses/shipped/slots.js';
@@ -18,8 +18,8 @@ import {shelvesFor} from './shelves.js';
 /** @import {Direction, Objects} from '../stage/direction.js' */
 /** @import {Cells, Narration} from '../story/types.js' */
 
-/** Stores in `ctx` what the page's stages should show. `ctx.beat` is set only if the direction belongs to a sentence of a
- * lesson's step or of a scenario.
+/** Stores in `ctx` the direction, which says what the page's stages should highlight and hide. `ctx.beat` is set only if the
+ * direction belongs to a sentence of a lesson's step or of a scenario.
  * @param {Ctx} ctx @param {Direction} [direction] @param {Objects|null} [pointed] what the word under the mouse refers to */
 export function directStage(ctx, direction, pointed = null) {
   ctx.direction = direction;
@@ -34,13 +34,13 @@ export class AuthoredBeat {
     const all = [...(pointed ?? []), ...named, ...focus];
     /** The servers and clients that the sentence is about, the acting one first. */
     this.subject = [...new Set(all.flatMap(object => endpointsOf([object])))];
-    /** The servers and clients that get a halo. Servers that are named together as a group get none. */
+    /** The servers and clients that are highlighted with a halo. Servers that the sentence names as a group get no halo. */
     this.singled = all.flatMap(([kind, names]) =>
       kind === 'node' && names.length > 1 ? [] : endpointsOf([[kind, names]]),
     );
-    /** The servers and clients whose messages are shown. If it is empty, everybody's are. */
+    /** The servers and clients whose messages are shown. If the list is empty, all messages are shown. */
     this.focus = endpointsOf(focus).length ? this.subject : [];
-    /** The parts of the shelves that the sentence points at, such as `n2 at 5`, `column 5` or `note n1`. */
+    /** The cells, columns and notes that the sentence points at, such as `n2 at 5`, `column 5` or `note n1`. */
     this.parts = namesOf(pointed && namesOf(pointed, 'board').length ? pointed : all, 'board');
     /** The message types that the sentence names, followed by those in the step's focus. */
     this.types = namesOf(all, 'message');
@@ -57,8 +57,8 @@ export class AuthoredBeat {
     this.isAsked = isAsked;
   }
 
-  /** Returns the scene adapted to this sentence: with its shelves and clients' requests, and without what the step hides.
-   * @param {Scene} scene @param {Ctx} ctx @returns {Scene} */
+  /** Returns a copy of the scene for this sentence. The servers' cells and the clients' requests are adapted to the sentence,
+   * and whatever the lesson's step hides is removed. @param {Scene} scene @param {Ctx} ctx @returns {Scene} */
   sceneOf(scene, ctx) {
     const {lens, view} = scene;
     const followed = this.followedIn(ctx, view, scene.time);
@@ -86,8 +86,8 @@ export class AuthoredBeat {
     return tripsIn(this, ctx, shown, timing);
   }
 
-  /** Returns the `moment`, the request or election that matters most at that moment (`operation`), and the `board` for it.
-   * @param {Ctx} ctx @param {View} view @param {number} time */
+  /** Returns the cluster's state at `time` (`moment`), the request or election that matters most then (`operation`), and the
+   * table of server states that shows this operation (`board`). @param {Ctx} ctx @param {View} view @param {number} time */
   followedIn({lens, i18n, store}, view, time) {
     const moment = new Moment(view, lens, time, i18n, store);
     const first = store.viewAt(this.since);

@@ -9,7 +9,7 @@ import {measureOf} from '../stage/measures.js';
 /** @import {Scene} from '../ring/shot.js' */
 /** @import {AuthoredBeat} from './beat.js' */
 
-/** The longest line that fits beside a client's face on a phone. */
+/** The length of the longest line of text that fits beside a client's icon on a phone. */
 const MOST_CHARS = 19;
 /** A client's latest answer is searched for in this many past events. */
 const MOST_EVENTS = 2000;
@@ -45,8 +45,9 @@ function withName(asked, name) {
   return {...asked, request: [...(fitting.length ? fitting : named.slice(-1)), ...asked.request.slice(-1)]};
 }
 
-/** Adds a measure, such as the latency, to a client's answer. It replaces a plain answer, whose meaning the client's face
- * already shows. @param {Asked|null} asked @param {string} name @param {string} measure @returns {Asked} */
+/** Adds a measurement, such as the latency, to the answer shown beside a client. If the answer is plain (`isPlain`), the
+ * measurement replaces it, because the client's face already shows the outcome.
+ * @param {Asked|null} asked @param {string} name @param {string} measure @returns {Asked} */
 function withMeasure(asked, name, measure) {
   if (!asked) return {request: [[{text: name}]], answer: [[{text: measure}]], outcome: 'confirmed'};
   const both = asked.answer.map(form => [...form, {text: `· ${measure}`}]);

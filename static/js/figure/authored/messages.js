@@ -18,12 +18,13 @@ import {isRoutine} from '../story/waves.js';
 
 /** A heartbeat is not drawn if its flight would take less wall time than this, because it would only flicker. */
 const FLICKER_MS = 250;
-/** An entry on a message covers neither server if it is within this share of the route's length from the route's middle. */
+/** A message that carries a log entry covers neither server while it is this close to the middle of its route, as a fraction of
+ * the route's length. */
 const MID_ROUTE_SHARE = 0.1;
 /** Messages that have arrived or were lost are searched for in this many past events. */
 const MOST_EVENTS = 400;
-/** A message is still drawn for this much virtual time after it has arrived or was lost. Lost messages stay longer if
- * the step has the measure `losses`. */
+/** A message is still drawn for this much virtual time after it has arrived or was lost. Lost messages stay longer if the
+ * lesson's step asks to show `losses`. */
 const AFTER_END_US = 120_000;
 
 /** @param {AuthoredBeat} beat @param {Ctx} ctx @param {Shown & {view: View}} shown @param {Timing} timing
@@ -53,8 +54,8 @@ export function tripsIn(beat, ctx, shown, {flow}) {
   return {trips, worded: speaker?.m.id ?? 0};
 }
 
-/** Whether a message that the sentence does not name may stay visible while the picture rests. If the sentence points at a
- * cell, only messages between the nodes that it names stay, so that others do not distract from the cell.
+/** Whether a message that the sentence does not name may stay visible while the animation is paused. If the sentence points at
+ * a cell, only messages between the nodes that it names stay, so that others do not distract from the cell.
  * @param {Trip} trip @param {AuthoredBeat} beat */
 function mayStay({m, role, end}, {focus, subject, parts, measures, isAsked}) {
   if (role === 'routine' || end?.kind === 'deliver') return false;
@@ -65,14 +66,14 @@ function mayStay({m, role, end}, {focus, subject, parts, measures, isAsked}) {
   return !focus.length || focus.includes(m.src) || focus.includes(m.dst);
 }
 
-/** Whether an entry drawn on this message would cover a server's disc or shelf when the picture rests.
+/** Whether a log entry drawn on this message would cover a server or its cells when the animation pauses at `restsAt`.
  * @param {Trip} trip @param {number} restsAt */
 const wouldCover = ({m, end}, restsAt) =>
   end ? end.kind === 'deliver' : !m.held && m.arrives > restsAt && Math.abs(share(m, restsAt) - 0.5) > MID_ROUTE_SHARE;
 
 /** Returns the messages that might be drawn: those in flight, and those that have recently arrived or been lost during this
- * sentence. With the measure `losses`, all messages lost during the step are included. Messages to a crashed server are
- * left out, unless the sentence is about that server.
+ * sentence. If the step asks to show `losses`, all messages lost during the step are included. Messages to a crashed server
+ * are left out, unless the sentence is about that server.
  * @param {AuthoredBeat} beat @param {Ctx} ctx @param {Shown & {view: View}} shown @returns {Trip[]} */
 function candidatesOf(beat, ctx, {view, seq, time}) {
   const {lens, store} = ctx;

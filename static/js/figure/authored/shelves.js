@@ -1,5 +1,5 @@
-/** Adapts the shelves to a sentence of a lesson or a scenario. It removes what the lesson has not explained yet, and
- * adds facts that the sentence refers to, such as a server's term. */
+/** Adapts the shelves (the cells of state beside each server) to a sentence of a lesson or a scenario. It removes what the
+ * lesson has not explained yet, and adds facts that the sentence refers to, such as a server's term. */
 
 import {strengthOf} from '../board/headed.js';
 import {slowLinks} from '../stage/facts.js';
@@ -23,7 +23,7 @@ export function shelvesFor(beat, followed, plot) {
   const remark = shelves.imbalance
     ? undefined
     : (remarkOf(beat, followed) ?? slowLinksIn(beat, moment) ?? whole.remark);
-  // The commit line could give away the answer to the question.
+  // While the learner is asked a question, hide the line that marks committed entries. It could give away the answer.
   const committed = beat.isAsked ? undefined : shelves.committed;
   return {...shelves, servers: Object.fromEntries(servers), remark, committed};
 }
@@ -33,7 +33,7 @@ export function shelvesFor(beat, followed, plot) {
  * only afterwards.
  * @param {Cell} cell @param {string} id @param {AuthoredBeat} beat @param {Moment} moment @returns {Cell} */
 function markedCell(cell, id, {parts, isAsked, hidden}, moment) {
-  // A question that hides the board may ask what a crashed server has kept.
+  // Show “?” in a crashed server's cells, because the question may ask what that server has kept.
   if (isAsked && hidden.includes('board') && cell.label && moment.view.nodes[id].status === 'crashed')
     return {key: cell.key, label: cell.label, share: cell.share, text: '?', look: 'bare'};
   const isNamed = parts.includes(`${id} at ${cell.key}`);
@@ -42,8 +42,8 @@ function markedCell(cell, id, {parts, isAsked, hidden}, moment) {
   return isWritten ? {...cell, label: moment.i18n.t('stage.status.writing')} : cell;
 }
 
-/** Replaces the logs on the shelves if the step hides logs or the board. A shelf then shows its server's term and vote, or
- * only its current value.
+/** Returns the shelves without their logs if the lesson's step hides logs or the board. Each server then shows its term and
+ * vote, or only its current value.
  * @param {Shelves} shelves of logs @param {AuthoredBeat} beat @param {Moment} moment @returns {Shelves} */
 function withoutUnexplained(shelves, {hidden}, moment) {
   const isElection = hidden.includes('logs') && Boolean(moment.lens.backs);

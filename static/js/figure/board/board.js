@@ -1,4 +1,5 @@
-/** Draws a stage's board and its strip of phases. The text form for screen readers is in reader.js. */
+/** Draws a stage's board (the table of the servers' state) and the strip that shows a request's phases. The version for screen
+ * readers is in reader.js. */
 
 import {svg} from '../../core/dom.js';
 import {isNamed, namesNotes, phasesIn} from './names.js';
@@ -86,8 +87,8 @@ export class BoardFigure extends BoardReader {
     drawShapes(this.root, [...shapes, phases], moves);
   }
 
-  /** Returns the drawn board on which to outline the focused cell: the close-up if that is open, and otherwise the
-   * stage's board. */
+  /** Returns the drawn board on which to outline the cell that has the keyboard focus: the enlarged board (the close-up) if
+   * that is open, and otherwise the stage's own board. */
   drawnForReader() {
     const {ctx, grid, last} = this;
     const board = ctx.shot?.hidden.includes('board') ? undefined : last?.found?.board;

@@ -35,8 +35,8 @@ function narrowed(board) {
   return {...board, rows, isSqueezed: true, leastEm: 4.2};
 }
 
-/** Returns a horizontal line for each empty row of a close-up, which has no card behind its rows.
- * @param {Grid} grid @returns {Shape} */
+/** Returns a horizontal line for each empty row of the enlarged board (the close-up). That board has no background, so nothing
+ * else would mark the row. @param {Grid} grid @returns {Shape} */
 function closeUpLines({disc, r, type, rows, card, columns, folds}) {
   const isFilled = (/** @type {Grid['rows'][0]} */ {row}) =>
     row.earlier || (columns.length ? columns.some(at => row.cells[at.column.key]) : folds[0]?.counts[row.id]);

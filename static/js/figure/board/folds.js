@@ -71,9 +71,9 @@ export function withDigest(board, shown) {
   };
 }
 
-/** Sorts columns by how much they need to be shown: the digest, those that the sentence names, the highlighted one, those
- * marked `isNeeded`, those with a coloured footer, and then the rest. Among equals the newest comes first, but in a table
- * of state the leftmost. @param {Board} board @param {Placed[]} all */
+/** Sorts columns by how much they need to be shown: the `digest` column, columns that the sentence names, the highlighted
+ * column, columns marked `isNeeded`, columns with a coloured footer, and then the rest. Ties go to the newest column, or in a
+ * table of state to the leftmost. @param {Board} board @param {Placed[]} all */
 function byImportance({kind}, all) {
   const rank = (/** @type {Placed} */ {column: {key, named, lit, foot, isNeeded}}) =>
     key === 'digest' ? 5 : named ? 4 : lit ? 3 : isNeeded ? 2 : foot?.ink ? 1 : 0;

@@ -6,8 +6,8 @@ import {Scene} from '../../lenses/shared/scene.js';
 
 /** @import {Ctx, View} from '../../types.js' */
 /** @import {Row} from '../../lenses/shared/boards/types.js' */
-/** A row with its heading. `side` numbers the node's side of a partition from 1, and is 0 if it is on none.
- * @typedef {Row & {status: string, standing: string, side: number}} HeadedRow */
+/** A row with its heading. `side` is the number of the node's group in a network partition, counted from 1, or 0 if the node is
+ * in no group. @typedef {Row & {status: string, standing: string, side: number}} HeadedRow */
 
 /** Returns a running node's role as text. A node that is not in the cluster's configuration is labelled “no member”, not
  * “follower”.
@@ -20,8 +20,8 @@ export function roleAt(ctx, view, id, state = view.nodes[id].services[ctx.lens.s
   return isOutside ? i18n.t('stage.status.outside') : roleWord(ctx, lens, state);
 }
 
-/** Returns a running node's standing, such as `leads`, which selects its border and badge. In a leaderless protocol, the
- * node that coordinates a request gets `holds` instead, so that it has no crown.
+/** Returns a running node's standing, such as `leads`, which selects its border and badge. In a leaderless protocol, the node
+ * that coordinates a request gets `follows`, so that it is not drawn with a leader's crown.
  * @param {Ctx['lens']} lens @param {import('../../types.js').Fields} state */
 export function standingOf(lens, state) {
   const standing = lens.standing(state);

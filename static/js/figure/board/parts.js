@@ -6,8 +6,8 @@
  * height that a ring leaves empty.
  * @typedef {{ring: RingPart|null, board: Area|null, gutter?: {left: number, right: number}, canSwap: boolean,
  *   spare?: number}} Parts */
-/** The space that a stage has. All lengths are in px, except `ringEm`, which is the minimum height of a ring above a board.
- * @typedef {{w: number, h: number, top: number, type: number, ringEm?: number}} Room */
+/** The space that a stage has. Lengths are in px, except `ringEm`: the minimum height, in em, of the ring of servers when it is
+ * drawn above a board. @typedef {{w: number, h: number, top: number, type: number, ringEm?: number}} Room */
 
 /** Above this number, identical rows are folded. */
 export const MOST_ROWS = 9;

@@ -1,5 +1,5 @@
-/** The text form of a stage's board, for screen readers. It asks the lens for the board of the shown moment, and keeps a
- * table and some lists up to date. */
+/** Presents a stage's board as text for screen readers. It asks the protocol's lens for the board at the displayed time, and
+ * keeps an HTML table and some lists up to date. */
 
 import {isAnnouncing} from '../../core/announcer.js';
 import {h} from '../../core/dom.js';
@@ -11,8 +11,8 @@ import {BoardText} from './text.js';
 
 /** @import {Ctx, Shown} from '../../types.js' */
 /** @import {Board} from '../../lenses/shared/boards/types.js' */
-/** Selects what the board shows: a `client`'s request, a transaction `txn`, or in a lesson's step what has happened `since`
- * an event.
+/** Selects what the board shows: the request of `client`, the transaction `txn`, or, in a lesson's step, what has happened
+ * since the event numbered `since`.
  * @typedef {{client?: string, txn?: string, since?: number, focus?: import('../stage/direction.js').Objects}} Followed */
 /**
  * @typedef {object} Options
@@ -21,9 +21,9 @@ import {BoardText} from './text.js';
  * @property {typeof import('../stage/reading.js').readingOf} readingOf puts all that the stage shows into words
  */
 
-/** While the run is playing, the text form is updated at most once in this much wall time. */
+/** While the simulation is playing, the text for screen readers is updated at most once in this much wall time. */
 const TEXT_INTERVAL_MS = 2000;
-/** A summary compares at most this many positions of the logs. */
+/** The summary for screen readers compares at most this many positions of the logs. */
 const SUMMED_COLUMNS = 500;
 /** If the board needs events that the page has not loaded, the page fetches them, up to this many events back. */
 const MOST_FETCHED_EVENTS = 8000;
@@ -37,14 +37,15 @@ export class BoardReader {
     this.text = new BoardText({moved: () => this.follow(), pressed: row => this.isNode(row) && open(row)});
     this.text.root.addEventListener('focusout', () => setTimeout(() => this.drawAgain()));
     this.text.root.addEventListener('focusin', () => this.loadCloseUp());
-    /** The element that a stage adds to its page. It holds the text form, and the close-up of the board while that is
-     * open. */
+    /** The element that a stage adds to its page. It holds the text for screen readers, and the enlarged board (the close-up)
+     * while that is open. */
     this.holder = h('div', {class: 'board-close-up'}, [this.text.root]);
     /** @type {import('./closeup.js').CloseUp|undefined} */ this.closeUp = undefined;
     /** The key of the table's column that the user is reading, or ''. That column is kept on the board. */
     this.held = '';
     /** The moment on the stage. @type {Shown|null} */ this.shown = null;
-    /** The board that was read last. @type {{found: ReturnType<BoardReader['read']>}|null} */ this.last = null;
+    /** The latest result of `read`. @type {{found: ReturnType<BoardReader['read']>}|null} */
+    this.last = null;
     /** @type {ReturnType<typeof setTimeout>|undefined} */ this.writing = undefined;
     this.isWriting = false;
     this.following = new Following();
@@ -75,8 +76,8 @@ export class BoardReader {
     return {moment, operation, isPale, board: /** @type {Board} */ ({...board, rows})};
   }
 
-  /** Called when the stage shows another moment. Updates the text form: at once if the run is paused, and otherwise after a
-   * delay. @param {Shown} shown */
+  /** Called when the stage shows another moment. Updates the text for screen readers: at once if the simulation is paused, and
+   * otherwise after a delay. @param {Shown} shown */
   update(shown) {
     this.shown = shown;
     if (!shown.playing) this.write();
@@ -94,7 +95,7 @@ export class BoardReader {
     return (this.last = {found: this.read(shown)}).found;
   }
 
-  /** Updates the text form to the moment that the stage shows. */
+  /** Updates the text for screen readers to match the moment that the stage shows. */
   write() {
     const {ctx, text, shown} = this;
     clearTimeout(this.writing);
@@ -113,8 +114,8 @@ export class BoardReader {
     return this.drawCloseUp(this.last?.found?.board);
   }
 
-  /** Loads the close-up, which draws the logs over the whole window if that is too low for a board. The ring itself
-   * draws no board, so that code is fetched only when the focus enters the table. */
+  /** Loads the code for the close-up, an enlarged board that fills the window when the window is too short for a normal board.
+   * The ring draws no board, so this code is fetched only when the keyboard focus enters the table. */
   async loadCloseUp() {
     if (this.closeUp) return;
     const loaded = await import('./closeup.js').catch(() => null); // if that fails, the table itself is shown
@@ -130,8 +131,8 @@ export class BoardReader {
     return board && text.table.hasFocus ? closeUp.draw(board, text.table, ctx.i18n) : closeUp.close();
   }
 
-  /** Returns the text form without a tab stop, for a stage that is not interactive. The caller puts it where screen
-   * readers find it. */
+  /** Returns the screen readers' text without a tab stop, for a stage that is not interactive. The caller inserts it into the
+   * page. */
   textApart() {
     if (this.text.table.on) {
       this.text.root.remove();

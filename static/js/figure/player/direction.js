@@ -1,4 +1,4 @@
-/** How the line that is being played directs the stages, in a page and in a frame. */
+/** Works out what the stages should highlight for the current sentence of a recording, in a page or an embedded frame. */
 
 import {holdsAnything} from '../board/held.js';
 import {hasShelves} from '../choice.js';

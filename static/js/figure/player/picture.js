@@ -127,7 +127,7 @@ function write({text, box, right, style}, left, top, root) {
 
 /** @type {Promise<string>|undefined} */ let fontRules;
 
-/** A drawing cannot fetch a font, so it gets the font's bytes. */
+/** Returns a CSS rule with the font embedded as a data URL, because an exported SVG image cannot fetch a font. */
 async function loadFontRules() {
   const font = await fetch(`${FILES}/vendor/stage-sans/stage-sans.woff2`);
   const bytes = btoa(String.fromCharCode(...new Uint8Array(await font.arrayBuffer())));

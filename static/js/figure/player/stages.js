@@ -11,7 +11,8 @@ import {RingStage} from '../ring/live.js';
 /** @type {import('../chosen-stage.js').Kinds} */
 const KINDS = {RingStage};
 
-/** Fetches what the stages of a recording need. @param {Ctx} ctx @param {string[]} services */
+/** Loads the code of the *Details* picture if any of a recording's services needs it.
+ * @param {Ctx} ctx @param {string[]} services */
 export const loadStages = (ctx, services) => loadDetailsFor(KINDS, ctx, services, ctx.store.viewAt(ctx.store.head));
 
 /** @param {HTMLElement} holder @param {Ctx} ctx @param {string} service */

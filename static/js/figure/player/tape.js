@@ -75,7 +75,8 @@ function lineOf(step, beat, words, start, rest) {
 const pointersOf = ({script = [], view}, words, seq) =>
   hasPointers(script) ? {direction: directionOfSentence(script, words, seq, view)} : {};
 
-/** A line without pointers of its own points at what its words name. @param {Line} line @param {Recording['view']} view */
+/** Returns what to highlight for a line of narration: its own direction, or else one derived from the names in its text.
+ * @param {Line} line @param {Recording['view']} view */
 export const directionOfLine = ({direction, words, seq}, view) =>
   direction ?? directionOfSentence([], {en: plainText(words?.en ?? [])}, seq, view);
 

@@ -1,4 +1,4 @@
-/** The band around a majority. Where it passes an outsider, its edge bends inwards until that server is clear. */
+/** Draws the band that encloses the servers of a majority. Its edge bends inwards to leave the other servers outside. */
 
 import {curve, distance, pathOf, shares, step} from './geometry.js';
 import {group, rectangle} from './marks.js';
@@ -7,12 +7,12 @@ import {group, rectangle} from './marks.js';
 /** @import {Layout, Point, Seat} from './types.js' */
 
 const TURN = 2 * Math.PI;
-/** The band's margin around a member, and its distance from a server that is no member, in radii of a disc. */
+/** The band's margin around a server of the majority, and its distance from other servers, in radii of a server's disc. */
 const MARGIN = 1.52;
-/** The angles by which an edge is bent inwards, tried in this order, in radians. */
+/** The angles, in radians, by which the band's edge may bend inwards to avoid a server. They are tried in this order. */
 const BENDS = shares(26).map(share => 0.12 + 1.3 * share);
 
-/** The corner points of a server that is not in the majority. The band must leave them outside.
+/** Returns points on the outline of a server that is not in the majority. The band must leave them outside.
  * @param {Seat} seat @returns {Point[]} */
 function cornersOf(seat) {
   const {left, top, right, bottom} = seat.card;
@@ -20,7 +20,8 @@ function cornersOf(seat) {
   return [...around, ...[left, right].flatMap(x => [top, bottom].map(y => ({x, y})))];
 }
 
-/** The edge from one member to the next, clockwise. @param {Seat} from @param {Seat} to @param {number} margin @param {number} bend */
+/** Returns the band's edge from one server of the majority to the next one clockwise, bent inwards by the angle `bend`.
+ * @param {Seat} from @param {Seat} to @param {number} margin @param {number} bend */
 function edgeOf(from, to, margin, bend) {
   const angle = Math.atan2(to.y - from.y, to.x - from.x);
   const [leaves, arrives] = [angle - TURN / 4 + bend, angle - TURN / 4 - bend];
@@ -30,7 +31,8 @@ function edgeOf(from, to, margin, bend) {
   return {points, leaves, arrives, to};
 }
 
-/** The straightest edge that leaves these points outside. @param {Seat} from @param {Seat} to @param {number} margin
+/** Returns the least bent edge between two servers that leaves all the points in `outside` out of the band.
+ * @param {Seat} from @param {Seat} to @param {number} margin
  * @param {Point[]} outside */
 function edgePast(from, to, margin, outside) {
   if (!outside.length) return edgeOf(from, to, margin, 0);
@@ -47,7 +49,8 @@ function edgePast(from, to, margin, outside) {
   return edgeOf(from, to, margin, BENDS.find(isClear) ?? BENDS[BENDS.length - 1]);
 }
 
-/** The band's outline on a ring. @param {string[]} members @param {Layout} layout @returns {Point[]} */
+/** Returns the outline of the band around `members` when the servers are drawn in a ring.
+ * @param {string[]} members @param {Layout} layout @returns {Point[]} */
 export function bandOutline(members, {seats}) {
   const ids = Object.keys(seats);
   const margin = MARGIN * Math.max(...ids.map(id => seats[id].r));
@@ -64,8 +67,8 @@ export function bandOutline(members, {seats}) {
   });
 }
 
-/** Lined up, the band covers its members' discs, and swings around the outsiders between them.
- * @param {string[]} members @param {Layout} layout @returns {Shape[]} */
+/** Returns the majority's band when the servers are drawn in rows. It covers the discs of `members`, and curves around other
+ * servers between them. @param {string[]} members @param {Layout} layout @returns {Shape[]} */
 function linedBand(members, {seats, geometry}) {
   const ids = Object.keys(seats);
   const inside = ids.filter(id => members.includes(id));

@@ -1,4 +1,4 @@
-/** One cell of a shelf, around the origin. An entry in flight is drawn the same way. */
+/** Draws one cell of a server's state, centred on the origin. A log entry carried by a message is drawn the same way. */
 
 import {boxAround} from './geometry.js';
 import {at, circle, padlock, rectangle} from './marks.js';
@@ -9,9 +9,10 @@ import {fitted, REGULAR, SEMIBOLD, textShape} from './text.js';
 /** @import {Sizes} from './types.js' */
 
 const ORIGIN = {x: 0, y: 0};
-/** The padlock and the space after it. */
+/** The width of the padlock icon, including the space after it. */
 const LOCK_EM = 1.1;
-/** A value with an ellipsis is hard to recognise, so a cell's text may get this much smaller than other text first. */
+/** A cell's text may shrink to this fraction of the usual minimum font size before it is cut with an ellipsis, because a cut
+ * value is hard to recognise. */
 const SQUEEZE = 0.88;
 
 /** @param {Cell} cell @param {number} width @param {Sizes} sizes

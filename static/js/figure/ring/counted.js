@@ -1,16 +1,16 @@
-/** The servers that have answered so far in a story's quorum, and the majority that they form once they are enough. */
+/** Works out which servers have answered a request for a quorum so far, and whether they form a majority yet. */
 
 /** @import {Ctx, View} from '../../types.js' */
 /** @import {Band, Narration} from '../story/types.js' */
-/** A quorum with one slot for each answer that it needs. `names` are the servers that have answered by now.
+/** The progress of a quorum. `need` is the number of answers required, and `names` are the servers that have answered.
  * @typedef {{label: string, node: string, need: number, names: string[]}} Filled */
 
-/** The kinds of quorum that decide something. The other kinds only show which servers are left after a fault. */
+/** Matches the labels of quorums that decide something, such as votes. Other labels only count the servers that are left after
+ * a fault. */
 const DECIDING = /\.(votes|promises|acceptances|copies|synced|yes)$/;
 
-/** The servers among `ids` that really have the leader's latest entry from this client. A leader with a seeded bug can count a copy
- * that does not exist.
- * @param {string[]} ids @param {string} leader @param {string|undefined} client
+/** Returns the servers among `ids` that really store the leader's latest entry from this client. A leader with a deliberate bug
+ * can count a copy that does not exist. @param {string[]} ids @param {string} leader @param {string|undefined} client
  * @param {View} view @param {Ctx['lens']} lens */
 function holders(ids, leader, client, {nodes}, lens) {
   const stateOf = (/** @type {string} */ id) => nodes[id]?.services[lens.service]?.state ?? {};
@@ -20,7 +20,7 @@ function holders(ids, leader, client, {nodes}, lens) {
   return ids.filter(id => !serial || latestIn(id) >= serial || lens.compacted?.(stateOf(id)));
 }
 
-/** The quorum that a sentence counts, with the servers that have answered by `time`.
+/** Returns the quorum that a story's sentence is about, with the servers that have answered by `time`, or null.
  * @param {Narration} narration @param {View|null|undefined} view @param {number} time @param {Ctx['lens']} lens @returns {Filled|null} */
 export function filledSlots({slots, client}, view, time, lens) {
   if (!slots) return null;

@@ -1,4 +1,4 @@
-/** A server's disc, with its rim of votes, its crown and its halo. */
+/** Draws a server as a disc, with a rim that shows its votes, a crown if it leads, and a halo if it is highlighted. */
 
 import {shares} from './geometry.js';
 import {arc, at, CROWN, circle, cross, group, stroke, transform} from './marks.js';
@@ -12,7 +12,8 @@ export const DISC_RADIUS = 40;
 export const RIM_RADIUS = 47;
 const NAME_TYPE = 29;
 
-/** One segment for each voter, of which the first are filled. @param {number} votes @param {number} voters @returns {Shape} */
+/** Returns the rim around a server that counts votes. It has one segment per voter, and `votes` segments are filled.
+ * @param {number} votes @param {number} voters @returns {Shape} */
 function rim(votes, voters) {
   const segments = Array.from({length: voters}, (_, i) =>
     arc(RIM_RADIUS, i / voters + 0.02, (i + 1) / voters - 0.02, i < votes ? 'good' : 'muted', i < votes ? 6 : 4, {
@@ -22,7 +23,8 @@ function rim(votes, voters) {
   return group({key: 'rim', class: 'rim', 'data-votes': votes}, [circle(RIM_RADIUS + 5, 'plate'), ...segments]);
 }
 
-/** The sign on the rim of a server that does not run. @param {Server['status']} status */
+/** Returns the badge on a server's disc: a cross if the server has crashed, or a pause sign if it is paused.
+ * @param {Server['status']} status */
 function badge(status) {
   const sign = status === 'crashed' ? cross(3.8, 'inverse', 2.2) : stroke('M-3-4.5v9M3-4.5v9', 'inverse', 2.6);
   const shapes = [group({class: 'pops'}, [circle(12, 'status-badge tone-ink'), sign])];
@@ -60,7 +62,8 @@ export function discShape(server, {servers}, {seats, sizes, isLined}) {
   ]);
 }
 
-/** A glow of faint circles. A gradient would need an id, which several pictures on one page would share.
+/** Returns a glow around a disc, made of faint circles. An SVG gradient would need an id, which would clash when a page has
+ * several pictures.
  * @param {string} key @param {{x: number, y: number, r: number}} disc @param {number} reach in radii of the disc */
 export function haloShape(key, disc, reach) {
   const circles = shares(11).map(share => circle(disc.r * (1.08 + share ** 1.3 * (reach - 1.08)), 'halo'));

@@ -34,15 +34,16 @@ import {isOfWave, isRoutine} from '../story/waves.js';
  */
 /** @typedef {{member: Message, leaves: number, isTold: boolean}} Wave */
 
-/** Outside a story, the cross of a lost message stays for this virtual time. */
+/** When no story is playing, the cross that marks a lost message stays visible for this much virtual time. */
 const CROSS_US = 25_000;
 /** A message that takes longer than this counts as delayed. */
 const DELAYED_US = 100_000;
 /** A message whose flight would last fewer wall ms than this is not drawn, because it would only flicker. */
 const FLICKER_MS = 250;
-/** A message that has flown this share of its way unseen, during the previous sentence, is not drawn for the rest. */
+/** A message that the story does not mention is not drawn if it has already covered this fraction of its route when it would
+ * first appear. */
 const MOSTLY_OVER = 0.75;
-/** To find messages that have ended, at most this many past events are searched. */
+/** Messages that were delivered or lost are searched for in at most this many past events. */
 const MOST_EVENTS = 400;
 
 /** @param {Ctx} ctx @param {Shown} shown @returns {Timing} */
@@ -91,7 +92,8 @@ export function tripsOf(ctx, shown, timing) {
   return {trips: withoutRepeats(ctx, trips.filter(isSeen), timing), worded: narration?.message || lostIds[0] || 0};
 }
 
-/** Whether a message that no sentence is about is shown. @param {Trip} trip @param {Shown & {view: View}} shown @param {Timing} timing */
+/** Whether to draw a message that the story does not mention.
+ * @param {Trip} trip @param {Shown & {view: View}} shown @param {Timing} timing */
 function isPassing({m, end, role, leaves}, {time, view}, {state, restsAt, parks, flow}) {
   if (state === 'arranging') return !end;
   if (end?.kind === 'deliver') return false;
@@ -105,8 +107,8 @@ function isPassing({m, end, role, leaves}, {time, view}, {state, restsAt, parks,
   return m.arrives > restsAt ? parks : !isToTheDead && !isFlicker && share(m, leaves) < MOSTLY_OVER;
 }
 
-/** The messages that are in flight, and those that were delivered or lost a moment ago.
- * @param {Ctx} ctx @param {Shown & {view: View}} shown @param {number} since
+/** Returns the messages in flight, those lost after `since`, and the delivered or lost ones that the current sentence
+ * describes. @param {Ctx} ctx @param {Shown & {view: View}} shown @param {number} since
  * @param {Wave[]} waves @param {number[]} lostIds @returns {{m: Message, end?: TraceEvent}[]} */
 function messagesOf({store, lens}, {view, seq}, since, waves, lostIds) {
   const told = waves.filter(({isTold}) => isTold).map(({member}) => member);
@@ -127,8 +129,8 @@ function sentAs(store, id) {
   return event?.kind === 'send' ? messageOf(event) : undefined;
 }
 
-/** The waves (see story/waves.js) to draw: that of the sentence on screen, that of the playing beat, and that of the previous beat,
- * which may still be arriving.
+/** Returns the waves (groups of messages sent together, see story/waves.js) to draw: those of the sentence on screen, of the
+ * story's current step, and of its previous step, whose messages may still be arriving.
  * @param {Ctx} ctx @param {number} told the message of the sentence on screen @returns {Wave[]} */
 function wavesOf(ctx, told) {
   const {playhead, store, lens} = ctx;
@@ -142,8 +144,8 @@ function wavesOf(ctx, told) {
   return [...ofBeats, ...waveOf(told, 0)];
 }
 
-/** The virtual time at which the picture last stood still before a beat. The beat's messages are seen to leave then.
- * @param {Ctx} ctx @param {number} [index] */
+/** Returns the virtual time at which the animation last paused before the story's step `index`. That step's messages are drawn
+ * as leaving at this time. @param {Ctx} ctx @param {number} [index] */
 function setsOutAt({playhead}, index) {
   const player = playhead?.directed ? playhead.player : null;
   const before = player?.state.beats[(index ?? player.index) - 1];
@@ -151,8 +153,9 @@ function setsOutAt({playhead}, index) {
   return ((player.pace() === 'wait' || player.state.isBack) && before.parksAt) || endOf(before);
 }
 
-/** Drops repeats: a link keeps one cross, and one of several messages that say the same. While the visitor has stopped time,
- * heartbeats are kept only if there is no other message. @param {Ctx} ctx @param {Trip[]} trips @param {Timing} timing */
+/** Removes duplicates, so that a link shows one lost message at most, and only one of several identical messages. While the
+ * user has stopped time, heartbeats are kept only if there is no other message.
+ * @param {Ctx} ctx @param {Trip[]} trips @param {Timing} timing */
 function withoutRepeats(ctx, trips, {state}) {
   const hasNews = trips.some(({role, end}) => role !== 'routine' && !end);
   const kept = state === 'arranging' && hasNews ? trips.filter(({role}) => role !== 'routine') : trips;

@@ -1,5 +1,5 @@
-/** Moves flying messages with Web Animations, so that the page's script draws no frames for them. An animation is set up once, and
- * again only if the shown time departs from what it assumed. */
+/** Moves messages with the Web Animations API, so that no script has to run for each frame. An animation is set up once, and
+ * again only if the displayed time drifts from what the animation assumed. */
 
 import {h, svg} from '../../core/dom.js';
 import {drawShapes} from '../board/shapes.js';
@@ -8,19 +8,20 @@ import {bodyShapes, poseOf, wakeShapes} from './flights-shapes.js';
 import {along} from './geometry.js';
 
 /** @import {Air, Flight} from './flights-placed.js' */
-/** How the shown time advances: it is `time` at the wall time `now`, gains `flow` virtual µs in each wall ms, and stops at `until`.
- * @typedef {{time: number, now: number, flow: number, until: number}} Pace */
-/** An element, and a function that gives its transform at each share of the flight's way.
+/** How the displayed virtual time advances: it is `time` at the wall time `now`, gains `flow` virtual µs in each wall ms, and
+ * stops at `until`. @typedef {{time: number, now: number, flow: number, until: number}} Pace */
+/** An element, and a function that returns its CSS transform for a message's progress from 0 to 1.
  * @typedef {[HTMLElement, (at: number) => string]} Part */
 
-/** An animation is set up again when it is off by more than this share of the way. */
+/** An animation is set up again when its message is off by more than this fraction of its path. */
 const SLACK = 0.03;
-/** The wall ms between two key frames, and the most key frames. */
+/** The wall time between two keyframes of an animation, and the maximum number of such steps. */
 const STEP_MS = 40,
   MOST_STEPS = 40;
-/** The end of an animation makes the page draw a frame. So it lasts this much longer, and is removed before it ends. */
+/** Each animation lasts this much longer than needed, so that it is removed before it ends. An animation that ends makes the
+ * browser draw an extra frame. */
 const SPARE_MS = 400;
-/** A wake, the line behind a message, is clipped to a box that is this much larger than its route, in px. */
+/** The line behind a message (its wake) is clipped to the bounding box of its route plus this margin, in px. */
 const MARGIN = 3;
 const FLOATING = 'position: absolute; left: 0; top: 0;';
 
@@ -76,7 +77,7 @@ export class Motion {
   }
 }
 
-/** A string that changes whenever a flight needs new elements. @param {Flight} flight */
+/** Returns a string that changes whenever the DOM elements of a moving message must be rebuilt. @param {Flight} flight */
 export const signatureOf = ({way, look, tone, hasWake, stop, cargo, m}) =>
   JSON.stringify([way[0], way.at(-1), look, tone, hasWake, stop, cargo, m.from, m.arrives, m.held]);
 
@@ -100,8 +101,8 @@ function bodyTransform(flight) {
   };
 }
 
-/** The animated elements of a wake. The whole line is drawn once and then uncovered: its clipping box slides along the route, and
- * the line slides back by as much.
+/** Returns the animated elements of the line behind a message. The whole line is drawn once and uncovered gradually: its
+ * clipping box slides along the route, while the line slides back by the same distance.
  * @param {HTMLElement} layer @param {Flight} flight @param {Air} air @returns {Part[]} */
 function wakeParts(layer, flight, air) {
   const {route} = flight;

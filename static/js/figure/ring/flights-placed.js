@@ -1,4 +1,4 @@
-/** Computes where each message of a frame is drawn, as a pure function of the trace, the shot and the layout. */
+/** Computes where each message is drawn, as a pure function of the trace, the frame's content (`Shot`) and the layout. */
 
 import {share} from '../../core/reduce.js';
 import {Moment} from '../../lenses/shared/boards/moment.js';
@@ -38,13 +38,16 @@ import {takenBoxes} from './taken.js';
 /** @typedef {{text: string, tone: Tone, size: number, box: Box}} Words */
 /** `taken` is what wakes pass behind. @typedef {{flights: Flight[], words?: Words, taken: Box[], timing: Timing, layout: Layout}} Air */
 
-/** Where the cross of a lost message stands, as a share of its route: if it was lost as it left, and if its receiver is down. */
+/** Where the cross for a lost message is drawn, as a fraction of its route: `LOST_AT` if the message was lost when it was sent,
+ * and `AT_THE_DOOR` if its receiver is down. */
 const LOST_AT = 0.55,
   AT_THE_DOOR = 0.88;
-/** A message that may be touched parks between these shares of its route, where routes lie furthest apart. */
+/** While time is stopped for the user to click messages, each is drawn between these fractions of its route, where the routes
+ * lie furthest apart. */
 const PARKS_FROM = 0.4,
   PARKS_TO = 0.6;
-/** A story rests just before the arrival that its next sentence tells. A message that has come this far is drawn as arrived. */
+/** While time is stopped, a message that has covered this fraction of its path is drawn as arrived. This is needed because a
+ * story pauses just before the arrival that its next sentence describes. */
 const ALL_BUT_THERE = 0.97;
 /** @type {Record<Trip['role'], Record<'request'|'reply', Flight['look']>>} */
 const LOOKS = {
@@ -63,7 +66,8 @@ export function airOf(ctx, shown, shot, layout, hovered = 0) {
   const cargoOf = cargoFinder(ctx, view, shown.time, shot, layout);
   const hasLosses = trips.some(({role, end}) => role === 'told' && end?.kind === 'drop');
   const isStill = timing.state !== 'flying' || Boolean(ctx.playhead?.reduced());
-  // The sentence's own messages come first, so that they are preferred for carrying an entry and for a free place.
+  // The messages that the sentence describes come first, so that they have priority for showing their log entry and for
+  // a free position.
   const ranked = [...trips].sort((a, b) => Number(b.role === 'told') - Number(a.role === 'told'));
   const all = ranked.flatMap(trip => {
     const flight = flightOf(ctx, trip, view, layout, cargoOf(trip));
@@ -71,7 +75,7 @@ export function airOf(ctx, shown, shot, layout, hovered = 0) {
     const hasWake = trip.role === 'told' && (!flight.cargo || (!layout.isLined && (hasLosses || trip.isDelayed)));
     return [{...flight, ...progressOf(flight, trip, shown.time, timing), hasWake, isChosen: flight.id === chosen}];
   });
-  // With reduced motion, or while time stands, no message is drawn in flight.
+  // With reduced motion, or while time is stopped, moving messages are not drawn.
   const seen = all.filter(({state}) => !isStill || state !== 'flying');
   const taken = takenBoxes(shot, layout);
   const flights = atFreePlaces(seen, taken, layout);
@@ -88,8 +92,8 @@ export function airOf(ctx, shown, shot, layout, hovered = 0) {
   };
 }
 
-/** Returns a function that gives the cell which a message carries. Of several messages that bring a server the same entry, only the
- * first is drawn as that entry.
+/** Returns a function that gives the cell (such as a log entry) to draw on a message. If several messages bring a server the
+ * same entry, only the first shows it.
  * @param {Ctx} ctx @param {View} view @param {number} time @param {Shot} shot @param {Layout} layout
  * @returns {(trip: Trip) => Flight['cargo']} */
 function cargoFinder({lens, i18n, store}, view, time, shot, {seats, sizes}) {
@@ -151,8 +155,8 @@ function progressOf(flight, {m, end}, time, timing) {
   return {at, state: isFlying && !isHalted ? 'flying' : 'parked'};
 }
 
-/** The path of a carried entry: it rises from its cell, passes over both discs, and drops into the receiver's cell. In the lined-up
- * picture it stays in its column.
+/** Returns the path of a message that is drawn as a log entry. The entry leaves the sender's cell, passes over both servers,
+ * and drops into the receiver's cell. When the servers are drawn in rows, it stays in its column.
  * @param {Message} m @param {string} key @param {Point[]} route @param {Layout} layout @returns {Pick<Flight, 'way'|'onRoute'>} */
 function wayOfEntry({src, dst}, key, route, {seats, sizes, isLined}) {
   const [from, to] = [src, dst].map(id => seats[id]?.cells[key]);
@@ -170,8 +174,8 @@ function wayOfEntry({src, dst}, key, route, {seats, sizes, isLined}) {
   return {way, onRoute: [shareNear(way, [route[0]]).at, shareNear(way, route.slice(-1)).at + 1e-6]};
 }
 
-/** The share of `way` at which it comes nearest to any of the points `others`, and the distance there.
- * @param {Point[]} way @param {Point[]} others */
+/** Finds where `way` comes nearest to any of the points `others`. Returns that position as a fraction of the way's length, and
+ * the distance there. @param {Point[]} way @param {Point[]} others */
 function shareNear(way, others) {
   let [length, best] = [0, {far: 0, gap: Infinity}];
   way.forEach((point, i) => {
@@ -182,8 +186,8 @@ function shareNear(way, others) {
   return {at: best.far / length, gap: best.gap};
 }
 
-/** The share of a route at which it first meets a partition's wall. A route that meets none ends midway.
- * @param {Point[]} route @param {Point[][]} walls */
+/** Returns the fraction of a route at which it first crosses the dividing line of a partition, or about half if it crosses
+ * none. @param {Point[]} route @param {Point[][]} walls */
 function wallOn(route, walls) {
   /** @type {(a: Point, b: Point, c: Point) => number} */
   const sideOf = (a, b, c) => Math.sign((b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x));

@@ -1,4 +1,4 @@
-/** Finds a place for each message that stands still, so that it covers no shelf, disc or label, and can be touched. */
+/** Finds a position for each stationary message, so that it covers no server, cell or label, and can be clicked. */
 
 import {boxOf, headOf} from './flights-way.js';
 import {mix, overlaps, shares} from './geometry.js';
@@ -6,15 +6,15 @@ import {mix, overlaps, shares} from './geometry.js';
 /** @import {Flight} from './flights-placed.js' */
 /** @import {Box, Layout} from './types.js' */
 
-/** A route is divided into this many steps when a free place for a message is sought. */
+/** This many steps along a route are tried when looking for a free position for a message. */
 const STEPS = 30;
-/** The share of a route at each end where no message parks, because a touch there would hit the server. */
+/** No stationary message is placed within this fraction of either end of its route, where a click would hit the server. */
 const END_MARGIN = 0.1;
-/** The vertical offsets from its route at which a dot is tried, in radii of a disc. */
+/** The vertical offsets from its route at which a message's dot is tried, in radii of a server's disc. */
 const SHIFTS = [0, 0.6, -0.6, 1.2, -1.2, 1.8];
 
-/** Yields a flight at each place where it could stand: its present one, and then the others on its route, the nearest first.
- * @param {Flight} flight */
+/** Yields a copy of the message for each position to try: its current position, and then others along its route, the nearest
+ * first. @param {Flight} flight */
 function* placesOf(flight) {
   const {at, stop, onRoute} = flight;
   const [from, to] = [END_MARGIN, 1 - END_MARGIN].map(share => mix(...onRoute, share));
@@ -23,7 +23,8 @@ function* placesOf(flight) {
   for (const other of others.sort((a, b) => Math.abs(a - at) - Math.abs(b - at))) yield {...flight, at: other};
 }
 
-/** The same flight as a plain dot, for an entry that has no room. @param {Flight} flight @returns {Flight} */
+/** Returns the message as a plain dot, for when there is no room to draw the log entry that it carries.
+ * @param {Flight} flight @returns {Flight} */
 function asDot(flight) {
   if (!flight.cargo) return flight;
   return {
@@ -36,8 +37,8 @@ function asDot(flight) {
   };
 }
 
-/** Yields the forms in which a flight could stand, the best first: as an entry, as a dot on its route, and as a dot beside it.
- * @param {Flight} flight @param {Layout} layout */
+/** Yields the ways to draw a stationary message, the best first: as the log entry that it carries, as a dot on its route, and
+ * as a dot beside its route. @param {Flight} flight @param {Layout} layout */
 function* formsOf(flight, {sizes}) {
   if (flight.cargo) yield flight;
   const dot = asDot(flight);
@@ -54,7 +55,7 @@ function clearOf(flight, boxes, layout) {
   return undefined;
 }
 
-/** The flight, moved to a place where it covers nothing. On a crowded route, dots may touch each other.
+/** Returns the message moved to a position where it covers nothing. On a crowded route, dots may overlap each other.
  * @param {Flight} flight @param {Box[]} taken @param {Box[]} others the boxes
  * of other messages @param {Layout} layout */
 function atFreePlace(flight, taken, others, layout) {
@@ -66,7 +67,8 @@ function atFreePlace(flight, taken, others, layout) {
   return asDot(flight);
 }
 
-/** Moves all standing flights to free places. Crosses choose first, because they belong at a wall.
+/** Moves all stationary messages to free positions. Lost messages are placed first, so that their crosses stay where they were
+ * lost, such as at a partition's dividing line.
  * @param {Flight[]} flights @param {Box[]} taken @param {Layout} layout @returns {Flight[]} */
 export function atFreePlaces(flights, taken, layout) {
   const crossed = flights.map(it => (it.state === 'lost' ? atFreePlace(it, taken, [], layout) : it));

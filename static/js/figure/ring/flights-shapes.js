@@ -1,4 +1,4 @@
-/** What flights look like. The live stage and the exports draw the same shapes. */
+/** The shapes of messages. The live stage and exported images use the same shapes. */
 
 import {cellShapes} from './cell.js';
 import {boxOf, headOf, radiusOf} from './flights-way.js';
@@ -10,14 +10,15 @@ import {textShape} from './text.js';
 /** @import {Box, Layout, Point} from './types.js' */
 
 const LINE = {fill: 'none', stroke: 'currentColor', 'stroke-linecap': 'round', 'stroke-linejoin': 'round'};
-/** A line is checked against text at points that are this far apart. */
+/** A message's line is tested for overlap with text at points this far apart. */
 const STEP_PX = 6;
 const DOTTED = {'stroke-dasharray': '0.5 7', opacity: 0.7};
 
 /** @param {Flight['tone']} tone */
 const colourOf = tone => ({class: `tone-${tone}`});
 
-/** The place of a flight's body, and the direction of its tail in degrees. An entry stays upright. @param {Flight} flight @param {number} at */
+/** Returns a message's position at the progress `at` (0 to 1), and its rotation in degrees. A message drawn as a log entry is
+ * not rotated. @param {Flight} flight @param {number} at */
 export function poseOf({way, cargo}, at) {
   const {x, y} = along(way, at);
   return {x, y, turn: cargo ? 0 : directionAt(way, at)};
@@ -29,7 +30,7 @@ function directionAt(way, at) {
   return (Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI;
 }
 
-/** A flight's dot or entry, drawn around the origin as if it flew to the right.
+/** Returns the shapes of a message's dot or log entry, centred on the origin and heading right.
  * @param {Flight} flight @param {Layout} layout @returns {Shape[]} */
 export function bodyShapes(flight, layout) {
   const {cargo, look, tone, state} = flight;
@@ -57,7 +58,8 @@ export function bodyShapes(flight, layout) {
   return [['g', colourOf(tone), ...tail, ['circle', {r, ...dot}]]];
 }
 
-/** A part of a route, with gaps where it passes behind text. @param {Point[]} route @param {number} from @param {number} to @param {Box[]} taken */
+/** Returns the SVG path for a part of a route, with gaps where it crosses the boxes in `taken`, such as labels.
+ * @param {Point[]} route @param {number} from @param {number} to @param {Box[]} taken */
 function pathClearOf(route, from, to, taken) {
   const count = Math.ceil((lengthOf(route) * (to - from)) / STEP_PX);
   const points = count > 0 ? shares(count).map(share => along(route, mix(from, to, share))) : [];
@@ -98,7 +100,8 @@ function arrowShape(route, width) {
   ];
 }
 
-/** The line that a flight has left behind when it has come so far. @param {Flight} flight @param {number} at @param {Air} air @returns {Shape[]} */
+/** Returns the line behind a message, from its sender up to the progress `at` (0 to 1).
+ * @param {Flight} flight @param {number} at @param {Air} air @returns {Shape[]} */
 export function wakeShapes(flight, at, {layout, taken}) {
   const {route, isDoomed, tone, state} = flight;
   const width = layout.geometry === 'phone' ? 1.6 : 2;
@@ -110,7 +113,7 @@ export function wakeShapes(flight, at, {layout, taken}) {
   return [['g', look, ['path', {...LINE, d, 'stroke-width': width}], ...arrow]];
 }
 
-/** The dotted rest of a parked message's route, which shows where it is going.
+/** Returns the dotted line along the remaining route of a stationary message, which shows where it is going.
  * @param {Flight} flight @param {Air} air @returns {Shape} */
 function restOfWay(flight, {taken}) {
   const {route, at, stop, fate} = flight;
@@ -120,8 +123,8 @@ function restOfWay(flight, {taken}) {
   return ['g', {...colourOf('muted'), opacity: 0.8}, line, ...(to < 1 ? [] : [arrowShape(route, 1.6)])];
 }
 
-/** The mark on a message that the visitor has chosen to lose or delay. Nothing has happened yet, so the message stays visible.
- * @param {Flight} flight @param {Layout} layout @returns {Shape[]} */
+/** Returns the mark on a message that the user has chosen to drop or delay. The fault has not happened yet, so the message
+ * stays visible. @param {Flight} flight @param {Layout} layout @returns {Shape[]} */
 function markShapes(flight, layout) {
   const {fate, isChosen, cargo} = flight;
   const {left, top, right, bottom} = boxOf(flight, layout);
@@ -159,7 +162,7 @@ function endShapes(flight, layout) {
   return [['g', body, ...bodyShapes(flight, layout)], ...markShapes(flight, layout)];
 }
 
-/** The shapes of all messages in a frame, from the bottom up: lines, words, and then dots and entries.
+/** Returns the shapes of all messages in a frame, in drawing order: lines, the label, and then dots and log entries.
  * @param {Air} air @param {Flight[]} [flights] those that are drawn @returns {Shape[]} */
 export function airShapes(air, flights = air.flights) {
   /** @type {(flight: Flight, name: string, shapes: Shape[]) => Shape[]} */

@@ -11,11 +11,11 @@ import {widthOf} from './text.js';
 /** @import {Air, Flight, Words} from './flights-placed.js' */
 /** @import {Box} from './types.js' */
 
-/** The shares of a route at which a label is tried, in this order. */
+/** The positions at which a message's label is tried, in this order, as fractions of its route. */
 const WORD_PLACES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.14, 0.86];
 
-/** The one flight that gets a label. An entry needs none, because it shows its value.
- * @param {Flight[]} flights @param {number} worded @param {Timing} timing */
+/** Returns the one message that gets a label, if any. A message drawn as a log entry usually needs none, because it shows its
+ * value. @param {Flight[]} flights @param {number} worded @param {Timing} timing */
 export function speakerOf(flights, worded, {state}) {
   const chosen = state === 'flying' ? undefined : flights.find(({isChosen}) => isChosen);
   const told = flights.find(({id, cargo}) => id === worded && !cargo);
@@ -28,15 +28,15 @@ export function speakerOf(flights, worded, {state}) {
   );
 }
 
-/** The label of a flight, at the first place on or beside its route where it covers nothing. Without such a place, it stands
- * at the picture's edge.
+/** Returns a message's label, at the first position on or beside its route where it covers nothing. If there is no such
+ * position, the label goes in a corner of the picture.
  * @param {Ctx} ctx @param {Flight} speaker @param {Flight[]} flights @param {Box[]} taken @param {Pick<Air, 'timing'|'layout'>} air
  * @returns {Words|undefined} */
 export function wordsOf(ctx, speaker, flights, taken, {timing, layout}) {
   const text = speaker.m.held && speaker.cargo ? ctx.i18n.t('flight.held') : pillOf(ctx, speaker);
   const size = layout.sizes.roleType + (layout.geometry === 'phone' ? 0 : 2);
   const [width, height] = [widthOf(text, size) + 0.6 * size, 1.35 * size];
-  // The label avoids the places where the other messages will stop, so that it need not move when the picture rests.
+  // The label avoids the positions where messages will stop, so that it need not move when the animation pauses.
   const standing = flights.flatMap(it => {
     const at = it.state === 'flying' ? reachedAt(it, timing.restsAt) : it.at;
     return at < 1 && it.tone !== 'node' ? [boxOf(it, layout, at)] : [];
@@ -67,7 +67,7 @@ export function wordsOf(ctx, speaker, flights, taken, {timing, layout}) {
   return atEdge({text: `${speaker.m.src} → ${speaker.m.dst}: ${text}`, size, tone}, isFree, layout);
 }
 
-/** A label in a free corner of the picture, if there is one.
+/** Returns the label placed in a free corner of the picture, or undefined if no corner is free.
  * @param {Omit<Words, 'box'>} words @param {(box: Box) => boolean} isFree @param {Air['layout']} layout @returns {Words|undefined} */
 function atEdge(words, isFree, layout) {
   const [width, height] = [widthOf(words.text, words.size) + 0.6 * words.size, 1.35 * words.size];

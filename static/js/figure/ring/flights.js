@@ -1,4 +1,5 @@
-/** Draws the messages over the picture. Standing ones are shapes in its SVG, and flying ones are animated by the browser. */
+/** Draws the messages over the picture. Stationary messages are shapes in its SVG, and moving messages are separate elements
+ * that the browser animates. */
 
 import {h, svg as svgElement} from '../../core/dom.js';
 import {drawShapes} from '../board/shapes.js';
@@ -17,7 +18,8 @@ const SLIDE_MS = 400,
 /** A message that changes its place by less than this is moved without an animation. */
 const SMALL_JUMP_PX = 6;
 
-/** The flights of a frame as shapes, without a document. @param {Ctx} ctx @param {Shown} shown @param {Shot} shot @param {Layout} layout */
+/** Returns the messages of a frame as plain shapes. It needs no DOM.
+ * @param {Ctx} ctx @param {Shown} shown @param {Shot} shot @param {Layout} layout */
 export const flightShapes = (ctx, shown, shot, layout) => airShapes(airOf(ctx, shown, shot, layout));
 
 export class Flights {
@@ -29,7 +31,7 @@ export class Flights {
     this.layer.style.cssText = 'position: absolute; inset: 0; contain: strict; pointer-events: none';
     /** @type {Map<number, Motion>} */ this.motions = new Map();
     /** @type {Air|undefined} */ this.air = undefined;
-    /** The message under the pointer, or 0. */
+    /** The id of the message under the mouse, or 0. */
     this.hovered = 0;
   }
 
@@ -62,8 +64,8 @@ export class Flights {
     }
   }
 
-  /** A message parks at the nearest free place on its route. It slides there, and later flies on from there.
-   * @param {Air} before @param {Air} air @param {Shown} shown */
+  /** Animates the jump of a message that stops or starts moving. A stopped message is drawn at the nearest free position on its
+   * route, which may differ from where it was. @param {Air} before @param {Air} air @param {Shown} shown */
   smoothJumps(before, air, {time}) {
     for (const flight of air.flights) {
       const earlier = before.flights.find(({id}) => id === flight.id);
@@ -82,23 +84,23 @@ export class Flights {
     }
   }
 
-  /** The messages as plain shapes, for an exported picture. Flying ones are where they were last drawn. */
+  /** Returns the messages as plain shapes, for an exported picture. Moving messages are at their last drawn positions. */
   shapes() {
     return this.air ? airShapes(this.air) : [];
   }
 
-  /** Whether nothing is on its way. */
+  /** Whether no message is moving. */
   get isCalm() {
     return !this.air?.flights.some(({state}) => state === 'flying');
   }
 
-  /** The messages that are still in the network, where they are seen now. */
+  /** The messages that are still in the network and can be clicked, each with its current position on screen. */
   get touchable() {
     return this.open.map(flight => ({id: flight.id, m: flight.m, ...along(flight.way, flight.at)}));
   }
 
-  /** The flights that are still in the network, at their present places. The browser has moved them since they were drawn.
-   * @returns {Flight[]} */
+  /** The messages that are still in the network. The progress of moving messages is recomputed, because the browser has
+   * animated them since the last `draw`. @returns {Flight[]} */
   get open() {
     const {foreseen} = this.ctx.playhead;
     return (this.air?.flights ?? [])
@@ -106,7 +108,8 @@ export class Flights {
       .map(flight => (this.motions.has(flight.id) ? {...flight, at: reachedAt(flight, foreseen)} : flight));
   }
 
-  /** The nearest message within a margin around a point, or 0. @param {number} x @param {number} y @param {number} margin */
+  /** Returns the id of the nearest message within `margin` of a point, or 0.
+   * @param {number} x @param {number} y @param {number} margin */
   hit(x, y, margin) {
     const {layout} = /** @type {Air} */ (this.air ?? {});
     const near = this.open.map(flight => {

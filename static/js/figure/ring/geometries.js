@@ -49,13 +49,13 @@ const GEOMETRIES = [
   },
 ];
 
-/** A picture with room to spare is stretched by at most this factor in each direction. */
+/** If there is spare space, the picture is stretched by at most this factor in each direction. */
 const MOST_STRETCH = 1.3;
-/** A cell's text stays smaller than the sentence: it has at most this size, or this share of a wide picture's width.
- * On a wall of 1080p, that is 24 px also beside a question. */
+/** The font size of a cell is limited to the larger of this size and this fraction of the picture's width, so that it stays
+ * smaller than the caption. On a 1080p projector that gives 24 px, even with a question beside the picture. */
 const MOST_VALUE_TYPE_PX = 22,
   MOST_VALUE_TYPE_SHARE = 1 / 54;
-/** Below this size of labels, a ring is too small to read. */
+/** If its labels would have a smaller font than this, the ring is too small to read. */
 const LEAST_LABEL_TYPE_PX = 11;
 const LEGIBLE_TYPE_PX = 12;
 
@@ -69,7 +69,8 @@ function sizesOf(disc, shelfWidth, cellHeight, gap, [valueType, roleType, labelT
 export const scaled = (sizes, scale) =>
   /** @type {Sizes} */ (Object.fromEntries(Object.entries(sizes).map(([name, size]) => [name, size * scale])));
 
-/** Roles and labels stop shrinking before the picture does. @param {Sizes} sizes @returns {Sizes} */
+/** Returns the sizes with the fonts of roles and labels raised to at least `LEGIBLE_TYPE_PX`.
+ * @param {Sizes} sizes @returns {Sizes} */
 const legible = sizes => ({
   ...sizes,
   roleType: Math.max(sizes.roleType, LEGIBLE_TYPE_PX),
@@ -82,11 +83,11 @@ function scaleIn(geometry, width, height) {
   return Math.min(width / geometry.width, height / geometry.height, mostType / geometry.sizes.valueType);
 }
 
-/** A geometry, scaled to the available area. `frame` is the part of that area which it uses.
+/** One of the three sets of sizes, scaled to the available area. `frame` is the part of that area which the ring uses.
  * @typedef {Pick<Geometry, 'name'|'radii'|'sizes'|'angles'> & {frame: Box, hub: {x: number, y: number}, scale: number,
  *   drops: Record<number, number>}} Fitted */
 
-/** The geometry in which text is largest, or null if a ring would be too small to read.
+/** Returns the set of sizes that gives the largest text in this area, or null if a ring would be too small to read.
  * @param {number} width @param {number} height @returns {Fitted|null} */
 export function ringGeometry(width, height) {
   const typeIn = (/** @type {Geometry} */ it) => it.sizes.labelType * scaleIn(it, width, height);
@@ -110,7 +111,8 @@ export function ringGeometry(width, height) {
   };
 }
 
-/** A circle of discs without shelves, which fills a small room. @param {number} width @param {number} height
+/** Returns the sizes for a thumbnail, which shows the servers as a circle of discs without their cells.
+ * @param {number} width @param {number} height
  * @param {number} count of servers @returns {Fitted} */
 export function smallGeometry(width, height, count) {
   const [, {name, sizes}] = GEOMETRIES;
@@ -128,8 +130,8 @@ export function smallGeometry(width, height, count) {
   };
 }
 
-/** The geometry of the lined-up picture. Its width chooses it, and it shrinks only as far as the rows need to fit the height.
- * @param {number} width @param {number} height @param {number} rows */
+/** Returns the sizes for drawing the servers in rows. The set of sizes is chosen by the width, and then scaled so that all rows
+ * fit the height. @param {number} width @param {number} height @param {number} rows */
 export function rowsGeometry(width, height, rows) {
   const best = GEOMETRIES.find(it => width >= 0.85 * it.width) ?? GEOMETRIES[GEOMETRIES.length - 1];
   const fittingHeight = height / ((rows + 1.6) * 1.3 * best.sizes.cellHeight);

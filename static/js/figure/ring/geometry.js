@@ -2,7 +2,7 @@
 
 /** @import {Box, Point} from './types.js' */
 
-/** A curve is a polyline of this many segments. */
+/** A curve is approximated by a polyline of this many segments. */
 const CURVE_SEGMENTS = 32;
 
 /** @param {number} a @param {number} b @param {number} share */
@@ -36,10 +36,10 @@ function bezierAt(controls, share) {
   return bezierAt(inner, share);
 }
 
-/** The Bézier curve with these control points. @param {Point[]} controls */
+/** Returns the Bézier curve with these control points, as a polyline. @param {Point[]} controls */
 export const curve = controls => shares(CURVE_SEGMENTS).map(share => bezierAt(controls, share));
 
-/** A polyline with rounded corners, by Chaikin's method. @param {Point[]} points @param {number} passes @returns {Point[]} */
+/** Rounds the corners of a polyline by Chaikin's method. @param {Point[]} points @param {number} passes @returns {Point[]} */
 export function rounded(points, passes) {
   if (!passes) return points;
   const inner = points.slice(1).flatMap((to, i) => [0.25, 0.75].map(share => between(points[i], to, share)));
@@ -49,7 +49,8 @@ export function rounded(points, passes) {
 /** @param {Point[]} points */
 export const lengthOf = points => points.slice(1).reduce((sum, to, i) => sum + distance(points[i], to), 0);
 
-/** The point at a share of a polyline's length. @param {Point[]} points @param {number} share @returns {Point} */
+/** Returns the point at the fraction `share` of a polyline's length.
+ * @param {Point[]} points @param {number} share @returns {Point} */
 export function along(points, share) {
   let left = clamp(share, 0, 1) * lengthOf(points);
   for (let i = 1; i < points.length; i++) {
@@ -60,7 +61,8 @@ export function along(points, share) {
   return points[points.length - 1];
 }
 
-/** The piece of a polyline between two shares of its length. @param {Point[]} points @param {number} from @param {number} to */
+/** Returns the piece of a polyline between two fractions of its length.
+ * @param {Point[]} points @param {number} from @param {number} to */
 export const part = (points, from, to) => shares(16).map(share => along(points, mix(from, to, share)));
 
 /** @param {number} length */
@@ -101,14 +103,15 @@ export function isInside({x, y}, outline) {
 export const gapBetween = (a, b) =>
   Math.hypot(Math.max(0, a.left - b.right, b.left - a.right), Math.max(0, a.top - b.bottom, b.top - a.bottom));
 
-/** Points along a polyline, at about this pitch. @param {Point[]} points @param {number} pitch */
+/** Returns points along a polyline, about `pitch` apart. @param {Point[]} points @param {number} pitch */
 export const sampled = (points, pitch) =>
   points.slice(1).flatMap((to, i) => {
     const count = Math.ceil(distance(points[i], to) / pitch);
     return Array.from({length: count}, (_, n) => between(points[i], to, (n + 1) / count));
   });
 
-/** The `d` of a polyline that is interrupted where it would cross one of the boxes. @param {Point[]} points @param {Box[]} boxes */
+/** Returns the SVG path data for a polyline, with gaps where it would cross one of the boxes.
+ * @param {Point[]} points @param {Box[]} boxes */
 export function pathBehind(points, boxes) {
   /** @type {Point[][]} */ const pieces = [[]];
   for (const point of [points[0], ...sampled(points, 6)]) {

@@ -1,4 +1,4 @@
-/** All labels of a picture, in the order in which they get their places. */
+/** Builds all labels of a picture, and places them in order of importance so that they do not overlap. */
 
 import {bandOutline} from './band.js';
 import {along, boxAround, centroid, grown, isInside, sampled} from './geometry.js';
@@ -14,7 +14,7 @@ import {unwalledCuts} from './walls.js';
 /** @import {Label, Placed} from './placing.js' */
 /** @import {Box, Layout, Majority, Shot} from './types.js' */
 
-/** Yields places for the band's label: inside the band near its middle, and then anywhere nearby.
+/** Yields positions to try for a majority's label: inside the band around the majority, and then anywhere nearby.
  * @param {Majority} majority @param {number} width
  * @param {number} height @param {Layout} layout */
 function* placesInBand({members}, width, height, layout) {
@@ -56,7 +56,7 @@ function majorityLabel(majority, layout) {
   return {...label, width, height, shapes, places};
 }
 
-/** The label for money that is in neither account, or in both. It stands between the two accounts.
+/** Returns the label for money that a transfer has left in neither account, or in both. It is placed between the accounts.
  * @param {Shot} shot @param {Layout} layout @returns {Label[]} */
 function imbalanceLabels({shelves, servers}, {seats, sizes, hub}) {
   if (!shelves.imbalance) return [];
@@ -73,8 +73,8 @@ function imbalanceLabels({shelves, servers}, {seats, sizes, hub}) {
   return [{key: 'imbalance', kind: 'imbalance', width, height: 2 * r + sizes.gap, shapes, places}];
 }
 
-/** A remark about the whole cluster stands under the picture, where no message passes, or else in its middle.
- * @param {Shot} shot @param {Layout} layout @returns {Label[]} */
+/** Returns the label for a remark about the whole cluster. It goes at the bottom of the picture, where no message passes, or
+ * else at a free position near the middle. @param {Shot} shot @param {Layout} layout @returns {Label[]} */
 function clusterLabels({shelves: {remark}}, {sizes, hub, isLined, width: room, height: bottom}) {
   if (!remark) return [];
   const size = Math.min(sizes.roleType, (0.95 * room) / widthOf(remark, 1));
@@ -84,7 +84,8 @@ function clusterLabels({shelves: {remark}}, {sizes, hub, isLined, width: room, h
   return [{key: 'remark', kind: 'remark', width, height, places, shapes: [textShape(remark, {size})]}];
 }
 
-/** The words on the dotted line of a server that waits. @param {Shot} shot @param {Layout} layout @returns {Label[]} */
+/** Returns the labels on the dotted lines that show who is waiting for whom.
+ * @param {Shot} shot @param {Layout} layout @returns {Label[]} */
 function waitLabels({shelves}, layout) {
   const size = layout.sizes.roleType;
   return (shelves.waits ?? []).flatMap(({from, to, words}) => {
@@ -96,8 +97,8 @@ function waitLabels({shelves}, layout) {
   });
 }
 
-/** The boxes that no label may cover: discs with their rims and crowns, shelves, and clients' faces.
- * @param {Shot} shot @param {Layout} layout @returns {Box[]} */
+/** Returns the boxes that no label may cover: the servers' discs with their rims and crowns, their cells, and the clients'
+ * icons. @param {Shot} shot @param {Layout} layout @returns {Box[]} */
 function fixedBoxes({servers}, {seats, clients}) {
   const ofServers = servers.flatMap(({id, shelf}) => {
     const {x, y, r, card} = seats[id];
@@ -107,7 +108,7 @@ function fixedBoxes({servers}, {seats, clients}) {
   return [...ofServers, ...Object.values(clients).map(face => boxAround(face, 2 * face.r))];
 }
 
-/** The boxes of crashed leaders' fallen crowns. A label may touch one, but messages avoid it.
+/** Returns the boxes of the fallen crowns that mark crashed leaders. Labels may overlap them, but messages avoid them.
  * @param {Shot} shot @param {Layout} layout @returns {Box[]} */
 const fallenCrownBoxes = ({servers}, {seats}) =>
   servers
@@ -121,7 +122,7 @@ const crossBoxes = (shot, layout) =>
     .map(([from, to]) => routeOf(layout, from, to))
     .flatMap(route => (route.length ? [boxAround(along(route, 0.5), 0.5 * layout.sizes.disc)] : []));
 
-/** Places all labels. A label with a fixed place may interrupt a wall, and the others avoid walls.
+/** Places all labels. Those that belong to a node or a column may cover a partition's dividing line, and the rest avoid it.
  * @param {Shot} shot @param {Layout} layout */
 function findLabels(shot, layout) {
   const {servers, clients, majority} = shot;
@@ -156,7 +157,7 @@ function findLabels(shot, layout) {
   return {shot, placed, taken: [...fixed, ...signs, ...placed.map(({box}) => box)]};
 }
 
-/** A cache of each frame's labels, because both the drawing and the messages ask for them.
+/** Caches the labels for each layout, because they are needed both to draw the picture and to place the messages.
  * @type {WeakMap<Layout, ReturnType<typeof findLabels>>} */
 const known = new WeakMap();
 

@@ -1,4 +1,4 @@
-/** Computes the place of everything in a shot, for a given width and height. */
+/** Computes the positions of a frame's servers, clients and partition lines, for a given width and height. */
 
 import {ringGeometry} from './geometries.js';
 import {rowsLayout} from './rows.js';
@@ -8,7 +8,7 @@ import {areClientsApart, bySide, ringOrder, wallsOf} from './walls.js';
 /** @import {Fitted} from './geometries.js' */
 /** @import {Layout, Shot} from './types.js' */
 
-/** The ring of a phone has no room for labels over the cells of more servers than this. */
+/** On a phone, a ring of more servers than this has no room for labels above their cells. */
 const MOST_LABELLED_ON_PHONE = 5;
 
 /** @param {Shot} shot @param {Fitted} geometry */
@@ -21,7 +21,8 @@ export function ringLayout(shot, geometry, width, height) {
   const {name, hub, sizes} = geometry;
   const seats = Object.fromEntries(ringOrder(shot).map((it, place) => [it.id, ringSeat(it, place, shot, geometry)]));
   const [top] = Object.values(seats);
-  // On a phone, the lower client is the one next to the last seat.
+  // On a phone the clients are stacked, and the lower one is next to the ring's last server. If a partition separates
+  // them, swap them, so that the first client is beside its own side.
   const placed = name === 'phone' && areClientsApart(shot) ? shot.clients.toReversed() : shot.clients;
   const clients = Object.fromEntries(placed.map(({id}, place) => [id, cornerSeat(place, top, geometry)]));
   return {geometry: name, isLined: false, width, height, hub, sizes, seats, clients, walls: []};

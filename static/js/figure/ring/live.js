@@ -1,5 +1,5 @@
-/** The live stage of the ring and of the lined-up picture. It draws a shot when that has changed, turns the timers' rims, and
- * hands every frame to the flights. Every change to the cluster goes through an action. */
+/** The interactive stage that shows the servers in a ring or in rows. It redraws the picture only when its content changes,
+ * updates the timers, and lets `Flights` draw the messages. It changes the cluster only through `ctx.actions`. */
 
 import {h, set, svg} from '../../core/dom.js';
 import {drawShapes} from '../board/shapes.js';
@@ -18,14 +18,14 @@ import {timerShapes} from './timers.js';
 /** @import {Surface} from '../stage-types.js' */
 /** @import {Layout, Shot} from './types.js' */
 
-/** While time runs, the timers' rims are drawn this often. */
+/** While time runs, the timer arcs around the servers are redrawn at this interval. */
 const RIM_INTERVAL_MS = 100;
 
-/** The duration of the servers' slide in ring.css, and a little more. */
+/** Slightly longer than the transition in ring.css that slides the servers between the ring and the rows. */
 const LINE_UP_MS = 1000;
 
-/** While the servers slide into rows or back, hides what cannot slide with them, and fades it in afterwards.
- * @param {Element} svg @param {Set<Element>} sliding the cells and labels that were there before */
+/** While the servers slide between the ring and the rows, hides the elements that cannot slide with them, and fades those in
+ * afterwards. @param {Element} svg @param {Set<Element>} sliding the cells and labels that were there before */
 function showAfterSlide(svg, sliding) {
   for (const el of svg.querySelectorAll('.cell, [data-label], .glow, .lines, .ruling, .flights')) {
     if (sliding.has(el)) continue;
@@ -33,18 +33,18 @@ function showAfterSlide(svg, sliding) {
   }
 }
 
-/** Whether nothing but time has gone on. @param {Changed} changed */
+/** Whether the only change since the last frame is that the simulation has advanced. @param {Changed} changed */
 const isOnlyTime = changed => Object.keys(changed).every(what => ['time', 'seq', 'events'].includes(what));
 
-/** A string that changes when a shot must be drawn again. Timers are drawn separately, so only their presence counts.
- * @param {Shot} shot */
+/** Returns a string that changes when the picture must be redrawn. Timers are drawn separately, so it includes only whether
+ * each exists, not its remaining time. @param {Shot} shot */
 const fingerprint = shot => JSON.stringify(shot, (key, value) => (key === 'timer' ? value !== null : value));
 
 export class RingStage {
   /** @param {HTMLElement} holder @param {Ctx} ctx */
   constructor(holder, ctx) {
     this.ctx = ctx;
-    /** The element of the picture. It fills the holder, except for the sentence's room. @type {HTMLElement} */
+    /** The element of the picture. It fills `holder`, except for the space reserved for the caption. @type {HTMLElement} */
     this.root = holder.appendChild(h('div', {class: 'ring-stage'}));
     /** @type {SVGSVGElement} */ this.svg = svg('svg', {class: 'stage-svg ring-picture', role: 'group'}, this.root);
     this.layers = {
@@ -59,12 +59,13 @@ export class RingStage {
     this.root.append(this.board.holder);
     /** @type {Shown|undefined} */ this.shown = undefined;
     /** @type {Surface|null} */ this.surface = null;
-    /** The beat or the narration that was drawn last. @type {object|undefined} */ this.sentence = undefined;
+    /** The sentence, hand-written or generated, for which the picture was last drawn. @type {object|undefined} */
+    this.sentence = undefined;
     this.size = {width: 0, height: 0};
-    /** What is on the screen, and the fingerprint of its shot and size.
+    /** What was drawn last. `key` identifies its content and size, so that an unchanged picture is not redrawn.
      * @type {{scene: import('./shot.js').Scene, shot: Shot, layout: Layout, key: string}|null} */
     this.drawn = null;
-    /** The wall time at which the rims were drawn. */
+    /** The wall time at which the timer arcs were last drawn. */
     this.turnedAt = -Infinity;
     this.resized = new ResizeObserver(() => ctx.playhead.changed({size: true}));
     this.resized.observe(this.root);
@@ -79,7 +80,7 @@ export class RingStage {
     return this.flights.isCalm;
   }
 
-  /** What the picture shows besides the table's facts, in words. */
+  /** Lines for screen readers that describe what the picture shows beyond the table of server states. */
   get remarks() {
     return this.drawn ? shotInWords(this.drawn.shot, this.ctx.i18n) : [];
   }
@@ -131,8 +132,8 @@ export class RingStage {
     );
   }
 
-  /** Keeps the focused server's label unchanged while time runs, because a screen reader would repeat it at every change.
-   * @param {Shot} shot @param {Shown} shown @returns {Shot} */
+  /** Keeps the accessible name of the focused server unchanged while time runs, because a screen reader would repeat it at
+   * every change. @param {Shot} shot @param {Shown} shown @returns {Shot} */
   withSteadyFocus(shot, {playing}) {
     const id =
       playing && this.svg.contains(document.activeElement) && document.activeElement?.getAttribute('data-node');

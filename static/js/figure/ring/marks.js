@@ -1,4 +1,4 @@
-/** The small drawings of the picture, each around the origin. Their looks are in static/css/ring.css. */
+/** Small shapes and icons for the picture, each drawn around the origin. They are styled in static/css/ring.css. */
 
 import {pathOf, round} from './geometry.js';
 
@@ -6,7 +6,7 @@ import {pathOf, round} from './geometry.js';
 /** @import {Box, Point} from './types.js' */
 /** @typedef {Record<string, string|number|boolean>} Attributes */
 
-/** A crown stands on the origin. It is 42 px wide and 28 px high. */
+/** The SVG path of a leader's crown, 42 px wide and 28 px high. The middle of its base is at the origin. */
 export const CROWN = 'M-17 0l-4-22 12 9 9-15 9 15 12-9-4 22z';
 
 /** @param {Attributes} attributes @param {(Shape|null)[]} shapes @returns {Shape} */
@@ -40,7 +40,8 @@ export const stroke = (way, tone, width, more) => [
 export const cross = (reach, tone, width) =>
   stroke(`M${-reach} ${-reach}L${reach} ${reach}M${reach} ${-reach}L${-reach} ${reach}`, tone, width);
 
-/** A piece of a circle, between two shares of a turn clockwise from the top. @param {number} r @param {number} from
+/** Returns an arc of a circle. `from` and `to` are fractions of a full turn, clockwise from the top.
+ * @param {number} r @param {number} from
  * @param {number} to @param {string} tone @param {number} width @param {Attributes} [more] */
 export function arc(r, from, to, tone, width, more) {
   const [start, middle, end] = [from, (from + to) / 2, to].map(

@@ -1,4 +1,4 @@
-/** The whole picture of a shot as shapes, from the bottom layer up. Timers and messages are drawn apart. */
+/** Builds the shapes of one frame, from the bottom layer up. Timers and messages are drawn separately. */
 
 import {HEAD_RADIUS, head} from '../faces.js';
 import {bandShape} from './band.js';
@@ -37,7 +37,7 @@ function glow({majority, servers, clients}, layout) {
   ]);
 }
 
-/** A cut link is drawn from its sender up to a cross.
+/** Returns the shapes for a cut link: a dashed line from the sender to a cross halfway along the link.
  * @param {[string, string]} link @param {Layout} layout @param {import('./types.js').Box[]} [words] that interrupt the line
  * @returns {Shape[]} */
 export function cutLink([from, to], layout, words = []) {
@@ -48,8 +48,8 @@ export function cutLink([from, to], layout, words = []) {
   return [group({key: `${from} ${to}`, class: 'cut-link'}, [line, end])];
 }
 
-/** The dotted line from somebody who waits to the server that they wait for. From a client just above that server's shelf, it goes
- * straight down. @param {string} from @param {string} to
+/** Returns the points of the dotted line from a waiting node to the server that it waits for. If the waiting node is a client
+ * just above that server's cells, the line goes straight down. @param {string} from @param {string} to
  * @param {Layout} layout @returns {Point[]} */
 function waitingLine(from, to, layout) {
   const [client, card] = [layout.clients[from], layout.seats[to]?.card];
@@ -58,7 +58,8 @@ function waitingLine(from, to, layout) {
   return isNear ? [client.y + client.r, card.top].map(y => ({x: client.x, y})) : routeOf(layout, from, to);
 }
 
-/** Walls, cut links, the lines of those who wait, and the edge that a broken law turns red. @param {Shot} shot @param {Layout} layout */
+/** Returns the lines of the picture: partition lines, cut links, who waits for whom, and the red border that shows a violated
+ * invariant. @param {Shot} shot @param {Layout} layout */
 function lines(shot, layout) {
   const {walls, sizes, width, height} = layout;
   const words = labelsOf(shot, layout).placed.map(({box}) => box);
@@ -88,18 +89,20 @@ const touchable = (kind, {id, said}) => ({
   'aria-label': said,
 });
 
-/** Menus and marks find a server of any picture as `.node`, and its disc as `.body`. @param {Server} server */
+/** Returns a server's CSS classes. In every picture, menus and fault marks find a server by `.node`, and its disc by `.body`.
+ * @param {Server} server */
 const serverClass = ({status, shelf}) => `node ${status}${shelf.hasCrown && status !== 'crashed' ? ' leads' : ''}`;
 
-/** Only the disc is the button, because assistive tools click a button's middle.
- * @param {Server} server @param {Shot} shot @param {Layout} layout */
+/** Returns a server's shapes. Only the disc is a button, not the cells beside it, because assistive tools click the middle of a
+ * button. @param {Server} server @param {Shot} shot @param {Layout} layout */
 const serverShape = (server, shot, layout) =>
   group({key: server.id, class: 'server', 'data-server': server.id, 'data-status': server.status}, [
     layer('shelf', shelfShapes(server, shot, layout)),
     group(touchable(serverClass(server), server), [discShape(server, shot, layout)]),
   ]);
 
-/** A drawing of figure/sketch.js as a shape. @param {import('../sketch.js').Shape} drawing @returns {Shape} */
+/** Converts a shape from the object format of figure/sketch.js to the array format used here.
+ * @param {import('../sketch.js').Shape} drawing @returns {Shape} */
 const fromSketch = ({tag, attributes, children}) => [
   tag,
   attributes,

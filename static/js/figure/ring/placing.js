@@ -1,5 +1,5 @@
-/** Labels are the words and small drawings around the shelves. Each names the places that would suit it, and gets the first
- * that is free. That keeps text off text in any run. */
+/** Places labels, the texts and icons around the servers. Each label lists the positions that would suit it, and gets the first
+ * that is free, so that labels never overlap. */
 
 import {boxAround, clamp, overlaps, shares, step} from './geometry.js';
 
@@ -20,18 +20,19 @@ import {boxAround, clamp, overlaps, shares, step} from './geometry.js';
 
 /** @typedef {Label & {middle: Point, box: Box}} Placed */
 
-/** Boxes may touch by this much, because a line of text does not fill its box. */
+/** Labels may overlap vertically by this much, because a line of text does not fill its box. */
 const SLACK_PX = 1;
 const EDGE_PX = 6;
 
-/** Places in ever wider circles around a point. @param {Point} point @param {number} pitch @param {number} circles */
+/** Yields `point`, and then points on ever wider circles around it, `pitch` apart.
+ * @param {Point} point @param {number} pitch @param {number} circles */
 export function* around(point, pitch, circles) {
   yield point;
   for (let i = 1; i <= circles; i++)
     for (const share of shares(6 * i).slice(1)) yield step(point, i * pitch, (share + 0.25) * 2 * Math.PI);
 }
 
-/** Yields places for a label beside a disc, on the inside of the ring. In a crowded ring these are the only free ones.
+/** Returns positions for a label beside a server's disc, on the inside of the ring. In a crowded ring, only these are free.
  * @param {Seat} seat @param {number} width @param {number} height @param {Layout} layout @returns {Point[]} */
 export function insideRing({x, y, r}, width, height, {hub, isLined}) {
   const inwards = Math.sign(hub.x - x) || -1;

@@ -1,5 +1,5 @@
-/** Collects the inputs of a shot from a page's context: the story's position, the visitor's marks, and commands that the room has
- * yet to confirm. */
+/** Collects from a page's context all that is needed to draw a frame: how far the story has come, the faults that the user has
+ * marked, and commands that the server has not confirmed yet. */
 
 import {isJustBroken, lawsOnStage} from '../../core/laws.js';
 import {markOf, pendingNetwork, withPendingCrashes} from '../../core/pending.js';
@@ -11,7 +11,8 @@ import {pictureIn} from '../choice.js';
 /** @import {Narration} from '../story/types.js' */
 /** @import {Position, Scene} from './shot.js' */
 
-/** A cache of views, because every frame asks for them, and computing one replays events. @type {WeakMap<object, View>} */
+/** Caches past cluster states (views), because every frame needs them, and computing one replays events.
+ * @type {WeakMap<object, View>} */
 const viewsBefore = new WeakMap();
 /** @type {WeakMap<object, View>} */
 const viewsAfter = new WeakMap();
@@ -23,7 +24,7 @@ function viewAtTime(known, key, store, time) {
   return view;
 }
 
-/** The story's sentences up to the present one. A still picture has no story, and gets only the present one.
+/** Returns the story's sentences up to and including `present`. A static image has no story, so it gets only `present`.
  * @param {Ctx} ctx @param {Narration} present */
 function narrationsUpTo({playhead, lens}, present) {
   const {beats = [], index = 0} = playhead.player?.state ?? {};
@@ -50,8 +51,8 @@ function positionInStory(ctx, view, narration) {
   };
 }
 
-/** Whether the visitor has acted, and the story's first sentence is still to come. Until it does, the entry at stake is unknown.
- * @param {Ctx} ctx */
+/** Whether the user has acted, but the story about that action has not begun. Until it begins, it is unknown which log entry
+ * the story will highlight. @param {Ctx} ctx */
 const isStoryComing = ({playhead: {player, roomPlayer}}) =>
   Boolean(roomPlayer?.isPreparing || (player?.beat && player.index === 0 && !player.isFinished));
 
@@ -63,8 +64,8 @@ function positionOf(ctx, view) {
   return {told: [], named: {}, opening, ending: null, subject: [], cells: []};
 }
 
-/** Whether the picture shows a broken law. In a scenario or lesson it stays shown, except during a question that it might answer.
- * @param {Ctx} ctx @param {View} view */
+/** Whether to show that an invariant (a law) is violated. In a scenario or lesson the violation stays visible, except during a
+ * question whose answer it might give away. @param {Ctx} ctx @param {View} view */
 function hasBrokenLaw(ctx, view) {
   const {store, lens, beat} = ctx;
   const own = [lens.service, lens.client].flatMap(name => store.services[name]?.laws ?? []);
@@ -72,8 +73,8 @@ function hasBrokenLaw(ctx, view) {
   return !lens.hidesLaws && broken.some(([, seq]) => (beat ? !beat.isAsked : isJustBroken(store, seq, view)));
 }
 
-/** A server's name for a screen reader. Where a click is a move of a challenge, the name says so: “Crash n1”.
- * @param {Ctx} ctx @param {View} view @param {string} id */
+/** Returns a server's accessible name. In a challenge where a click crashes or restarts the server, the name says so, as in
+ * “Crash n1”. @param {Ctx} ctx @param {View} view @param {string} id */
 function nameOf({story, actions, i18n}, view, id) {
   const isSwitch = story?.hasMoves && actions?.enabled('node.click', id) === true;
   const key = view.nodes[id].status === 'crashed' ? 'stage.node.restart' : 'stage.node.crash';

@@ -1,4 +1,4 @@
-/** The ring's table for screen readers. */
+/** Creates the table that describes the ring's servers to screen readers. */
 
 import {BoardReader} from '../board/reader.js';
 import {readingOf} from '../stage/reading.js';

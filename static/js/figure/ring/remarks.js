@@ -1,4 +1,4 @@
-/** The labels under a shelf: a verdict, a note, a discarded entry, the term under a cell, and an account's coins. */
+/** Builds the labels under a server's cells: a verdict, a note, a discarded entry, an entry's term, and an account's coins. */
 
 import {cellShapes} from './cell.js';
 import {boxAround, gapBetween} from './geometry.js';
@@ -12,7 +12,7 @@ import {BOLD, fitted, LINE_EM, REGULAR, SEMIBOLD, textShape, widthOf} from './te
 /** @import {Cell, Coin} from '../../lenses/shared/shelf-types.js' */
 /** @import {Label} from './placing.js' */
 /** @import {Layout, Point, Seat, Server, Shot, Sizes} from './types.js' */
-/** A label before its candidate places are known. @typedef {Pick<Label, 'kind'|'width'|'height'|'shapes'|'tone'>} Remark */
+/** A label's size and shapes, without its position. @typedef {Pick<Label, 'kind'|'width'|'height'|'shapes'|'tone'>} Remark */
 
 const ORIGIN = {x: 0, y: 0};
 
@@ -34,7 +34,7 @@ function verdictRemark({verdict = '', tone = 'good'}, {sizes, isLined}) {
   return {kind: 'verdict', width, height, shapes, tone};
 }
 
-/** A word such as “lost”, and the entry that has fallen off the shelf.
+/** Returns the label for an entry that a server has discarded: a word such as “lost”, and the entry itself.
  * @param {NonNullable<Cell['discarded']>} entry @param {number} cellWidth @param {Layout} layout @returns {Remark} */
 function discardedRemark({text, tone, why}, cellWidth, {sizes, isLined}) {
   const size = isLined ? sizes.labelType : sizes.valueType;
@@ -56,8 +56,8 @@ function discardedRemark({text, tone, why}, cellWidth, {sizes, isLined}) {
   return {kind: 'discarded', width, height: isLined ? LINE_EM * size : cellHeight + 2 * sizes.gap, shapes};
 }
 
-/** Yields places for a remark: under its cell, further down, beside that, and then elsewhere at its server. A place that is nearer
- * to another server is left out, because the remark would be read as that one's.
+/** Yields positions to try for a label: under its cell, further down, to either side, and then elsewhere near its server.
+ * Positions nearer to another server are skipped, because the label would seem to belong to that server.
  * @param {Remark} remark @param {number} x @param {Seat} seat @param {Layout} layout */
 function* placesUnder({width, height, tone}, x, seat, layout) {
   const {seats, sizes, isLined} = layout;
@@ -82,7 +82,7 @@ function* placesUnder({width, height, tone}, x, seat, layout) {
   yield* insideRing(seat, width, height, layout);
 }
 
-/** The labels for the verdict, the notes and the discarded entries of one shelf.
+/** Returns the labels for the verdicts, notes and discarded entries in one server's cells.
  * @param {Server} server @param {Shot} shot @param {Layout} layout @returns {Label[]} */
 export function remarkLabels({id, shelf}, {shelves}, layout) {
   const {seats, sizes, isLined} = layout;
@@ -102,7 +102,7 @@ export function remarkLabels({id, shelf}, {shelves}, layout) {
   });
 }
 
-/** The small labels under cells, such as “term 2”. One that has no room there is left out.
+/** Returns the small labels under a server's cells, such as “term 2”. A label that does not fit there is left out.
  * @param {Server} server @param {Layout} layout @returns {Label[]} */
 export function footLabels({id, shelf, status}, {seats, sizes, isLined}) {
   const type = {size: sizes.labelType, tone: status === 'crashed' ? 'crashed' : 'muted', weight: REGULAR};
@@ -126,7 +126,7 @@ function coinShapes(look, r) {
 /** The radius of a coin. @param {Sizes} sizes */
 export const coinRadius = sizes => 0.37 * sizes.cellHeight;
 
-/** An account's coins, under the shelf or after the role. If they are many, they overlap.
+/** Returns the coins that show an account's balance, under the server's cells or after its role. Many coins overlap to fit.
  * @param {Server} server @param {Layout} layout @returns {Label[]} */
 export function coinLabels({id, shelf: {coins}}, layout) {
   if (!coins?.length) return [];

@@ -1,4 +1,4 @@
-/** What a client has asked and what it was told. An answer stays until the next action. */
+/** Finds each client's request and the answer that it got. An answer stays visible until the user's next action. */
 
 import {bodyOf} from '../../core/events.js';
 
@@ -11,7 +11,7 @@ const viewsAt = new WeakMap();
 /** @type {WeakMap<Event, View>} */
 const viewsAfter = new WeakMap();
 
-/** The latest command, and what clients have done since, as far as the page still has it.
+/** Returns the latest command event and the clients' events after it, among the events that the page has loaded.
  * @param {Ctx['store']} store @param {View} view */
 function sinceLastAction(store, view) {
   let since = known.get(view);

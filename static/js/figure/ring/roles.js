@@ -1,4 +1,4 @@
-/** The labels that say who somebody is: a server's role, a proposer's flag, and a client's request and answer. */
+/** Builds the labels beside nodes: a server's role, the value that a proposer proposes, and a client's request and answer. */
 
 import {at, stroke} from './marks.js';
 import {insideRing} from './placing.js';
@@ -20,7 +20,7 @@ import {
 /** @import {Label} from './placing.js' */
 /** @import {Client, Layout, Point, Seat, Server, Sizes} from './types.js' */
 
-/** Yields places for a role's label: at its anchor, and then further from the disc and the ring.
+/** Returns positions to try for a server's role label: the usual one first, and then others further out and higher up.
  * @param {Seat} seat @param {number} width @param {number} lift @param {Layout} layout @returns {Point[]} */
 function rolePlaces({role}, width, lift, {hub, sizes}) {
   const x = role.x + {start: width / 2, middle: 0, end: -width / 2}[role.anchor];
@@ -36,7 +36,7 @@ function rolePlaces({role}, width, lift, {hub, sizes}) {
 /** @param {Phrase} phrase @returns {Phrase} */
 const greyed = phrase => phrase.map(({text}) => ({text}));
 
-/** A role that is too long loses its grey details from the end, such as “ · restarted”.
+/** Shortens a role label until it fits, by removing grey details such as “ · restarted” from its end.
  * @param {Phrase} role @param {number} room @param {number} size @returns {Phrase} */
 function withoutDetails(role, room, size) {
   const isDetail = role.length > 2 && !role[role.length - 1].tone && role[role.length - 2].text === ' · ';
@@ -61,7 +61,7 @@ function roleLabel({id, shelf, status}, layout) {
   };
 }
 
-/** A pennant with the value, after a word such as “proposes” if there is room for that.
+/** Returns a flag that shows a proposer's value. A word such as “proposes” precedes it if there is room.
  * @param {NonNullable<Shelf['flag']>} flag @param {number} room @param {Sizes} sizes */
 function pennant({text, tone, label}, room, {cellHeight, valueType, roleType, leastType, gap}) {
   const height = 0.76 * cellHeight;
@@ -86,13 +86,15 @@ function pennant({text, tone, label}, room, {cellHeight, valueType, roleType, le
   return {shapes, width: indent + cloth, height, valueX: left + cloth / 2};
 }
 
-/** Words with a line through them. @param {string} words @param {number} size @param {string} tone @returns {Shape[]} */
+/** Returns the shapes for struck-through text.
+ * @param {string} words @param {number} size @param {string} tone @returns {Shape[]} */
 export function struckOut(words, size, tone) {
   const half = widthOf(words, size) / 2 + 2;
   return [textShape(words, {size, tone}), stroke(`M${-half} 1H${half}`, tone, 1.5)];
 }
 
-/** A proposer's flag, and near it the value that it has given up. @param {Server} server @param {Layout} layout @returns {Label[]} */
+/** Returns the labels of a proposer: a flag with its value, and nearby any value that it has given up.
+ * @param {Server} server @param {Layout} layout @returns {Label[]} */
 function flagLabels({id, shelf: {flag}}, layout) {
   if (!flag) return [];
   const {sizes, seats} = layout;
@@ -124,7 +126,7 @@ function flagLabels({id, shelf: {flag}}, layout) {
   return [label, dropped];
 }
 
-/** A server's role label. A running proposer has its flag there instead.
+/** Returns a server's role label. A running proposer gets a flag with its proposed value instead.
  * @param {Server} server @param {Layout} layout @returns {Label[]} */
 export function roleLabels(server, layout) {
   if (server.shelf.flag && server.status === 'up') return flagLabels(server, layout);

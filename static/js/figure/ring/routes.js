@@ -1,13 +1,13 @@
-/** The way of a message from one disc to another. Routes bend towards the middle of the ring, away from the shelves. */
+/** Computes the route of a message between two nodes. Routes bend towards the middle of the ring, away from the servers' cells. */
 
 import {between, curve, distance, mix, part} from './geometry.js';
 
 /** @import {ClientSeat, Layout, Point, Seat} from './types.js' */
 
-/** A route keeps this far from the discs at its ends, in radii of a disc. */
+/** The gap between each end of a route and its node, in radii of a server's disc. */
 const CLEARANCE = 0.3;
 
-/** A route's control point on a phone, where routes pass through the corridor between the shelves.
+/** Returns a route's Bézier control point on a phone, where routes must pass between the cells on the left and on the right.
  * @param {Seat} own @param {Seat} other @param {Layout} layout @returns {Point} */
 function corridorHandle(own, other, {hub, seats, sizes}) {
   const [top] = Object.values(seats);
@@ -17,7 +17,8 @@ function corridorHandle(own, other, {hub, seats, sizes}) {
   return {x: mix(hub.x, own.x, other === top ? 0.1 : -0.12), y: mix(own.y, hub.y, own.y < hub.y ? -0.1 : 0.45)};
 }
 
-/** The control point of a route at one of its ends. @param {Seat} own @param {Seat} other @param {Layout} layout @returns {Point} */
+/** Returns the Bézier control point at the `own` end of a route between two servers.
+ * @param {Seat} own @param {Seat} other @param {Layout} layout @returns {Point} */
 function handleOf(own, other, layout) {
   const {hub, geometry, isLined, sizes} = layout;
   const isPhone = geometry === 'phone';
@@ -29,8 +30,8 @@ function handleOf(own, other, layout) {
   return between(between(own, other, 1 / 3), between(own, hub, 0.55), isPhone ? 0.2 : 0.62);
 }
 
-/** The control points of a route from a client. The route passes under the client's label. If another client stands there,
- * the route begins at the end of the label instead.
+/** Returns the Bézier control points of a route from a client to a server. The route passes under the client's label. If
+ * another client is there, the route begins at the end of the label instead.
  * @param {ClientSeat} client @param {Seat} server @param {Layout} layout @returns {Point[]} */
 function fromClient(client, server, {hub, seats, clients, sizes, isLined, geometry}) {
   const [top] = Object.values(seats);
@@ -62,7 +63,7 @@ function controlsOf(layout, from, to) {
 /** @type {WeakMap<Layout, Map<string, Point[]>>} */
 const known = new WeakMap();
 
-/** The polyline between the rims of two discs. It is empty if one of them is not drawn, or if both are the same.
+/** Returns the route between two nodes as a polyline. It is empty if either node is not drawn, or if both are the same.
  * @param {Layout} layout @param {string} from @param {string} to @returns {Point[]} */
 export function routeOf(layout, from, to) {
   const routes = known.get(layout) ?? new Map();

@@ -1,4 +1,4 @@
-/** The picture lined up: one row for each server, with its disc at the head. */
+/** Lays out the lined-up picture, which has one row for each server: its disc, followed by its cells. */
 
 import {rowsGeometry} from './geometries.js';
 import {boxAround, clamp, grown} from './geometry.js';
@@ -8,20 +8,21 @@ import {LINE_EM} from './text.js';
 /** @import {Cell, Shelf} from '../../lenses/shared/shelf-types.js' */
 /** @import {Layout, Seat, Server, Shot, Sizes} from './types.js' */
 
-/** The columns of a long log are squeezed to this share of their width before the oldest are left out. */
+/** The columns of a long log are narrowed to this fraction of their width before the oldest columns are left out. */
 const NARROWEST_COLUMN = 0.68;
-/** A role beside a row needs this much room. With less, it stands over the row. */
+/** A server's role label needs this much width to fit beside its row. With less, it goes above the row. */
 const LEAST_ROLE_EM = 7.5;
 
-/** The cells that a row can show. @param {Shelf} shelf */
+/** Returns all cells for a server's row: its whole log if it has one, and otherwise its usual cells. @param {Shelf} shelf */
 export const wholeCells = ({log, cells}) => log ?? cells;
 
-/** The first server with the most cells. Its row gives the columns. @param {Pick<Shot, 'servers'>} shot */
+/** Returns the first server with the most cells. Its cells define the columns of all rows.
+ * @param {Pick<Shot, 'servers'>} shot */
 export const fullest = ({servers}) =>
   servers.reduce((most, it) => (wholeCells(it.shelf).length > wholeCells(most.shelf).length ? it : most));
 
-/** The positions of the whole logs that fit, as a range. It ends with the newest, unless that hides the first cell of the shelves.
- * @param {Shelf} shelf @param {number} room @param {Sizes} sizes */
+/** Returns the range of log positions that fit in the width `room`. It ends at the newest position, unless that would hide the
+ * first of `shelf.cells`, the entries that the ring shows. @param {Shelf} shelf @param {number} room @param {Sizes} sizes */
 function visibleRange(shelf, room, sizes) {
   const cells = wholeCells(shelf);
   const count = Math.min(cells.length, Math.floor(room / (NARROWEST_COLUMN * sizes.columnWidth)));
@@ -30,7 +31,7 @@ function visibleRange(shelf, room, sizes) {
   return {from, to: from + count};
 }
 
-/** The horizontal extent of the cells in the rows.
+/** Returns which columns fit in the rows, and their left edge and total width.
  * @param {Shot} shot @param {number} width @param {Sizes} sizes @param {boolean} isPhone
  * @param {boolean} hasRolesBeside whether room is kept at the end of the rows */
 function columnsOf({servers}, width, sizes, isPhone, hasRolesBeside) {
@@ -46,7 +47,8 @@ function columnsOf({servers}, width, sizes, isPhone, hasRolesBeside) {
   return {range, indent, left: clamp(centred, least, least + room - shelfWidth), shelfWidth};
 }
 
-/** The vertical places of the rows: under the columns' titles and a phone's clients, and above the line for the majority.
+/** Returns the y of the first row and the distance between rows. Space is left above for the column titles and, on a phone, the
+ * clients, and below for the majority's label.
  * @param {Shot} shot @param {number} height @param {Sizes} sizes @param {boolean} isPhone */
 function heightsOf({servers, clients}, height, sizes, isPhone) {
   const line = 1.3 * LINE_EM * sizes.labelType;
@@ -106,7 +108,7 @@ export function rowsLayout(shot, ordered, width, height) {
   };
 }
 
-/** The cells that are drawn at a server's seat: its shelf's, or lined up its log's.
+/** Returns the cells that are drawn for a server: the few on its shelf in the ring, or all that fit in its row.
  * @param {Shelf} shelf @param {Seat} seat @param {boolean} isLined @returns {Cell[]} */
 export const drawnCells = (shelf, seat, isLined) =>
   (isLined ? wholeCells(shelf) : shelf.cells).filter(({key}) => key in seat.cells);

@@ -1,4 +1,4 @@
-/** What the rows have in common when they are lined up: the columns' titles, and the line after what is committed. */
+/** Draws what the rows of the lined-up picture share: the column titles, and the line that marks the committed entries. */
 
 import {stroke} from './marks.js';
 import {fullest, wholeCells} from './rows.js';
@@ -8,7 +8,8 @@ import {BOLD, fitted, LINE_EM, REGULAR, textShape, widthOf} from './text.js';
 /** @import {Label} from './placing.js' */
 /** @import {Layout, Point, Shot} from './types.js' */
 
-/** A column has the title that the lens gives it, or else the label on which its cells agree. @param {Shot} shot @param {number} i */
+/** Returns a column's title: the one that the protocol's lens gives, or else the label that all the column's cells share.
+ * @param {Shot} shot @param {number} i */
 function titleOf({servers, shelves}, i) {
   const {shelf: columns} = fullest({servers});
   if (columns.log && shelves.columns?.[i]) return shelves.columns[i];
@@ -38,7 +39,8 @@ export function titleLabels(shot, {seats, sizes}) {
   });
 }
 
-/** The line passes behind each server's last committed entry, from the top row down. @param {Shot} shot @param {Layout} layout
+/** Returns the points of the commit line, which runs down the rows just right of each server's last committed entry.
+ * @param {Shot} shot @param {Layout} layout
  * @returns {Point[]} */
 function committedLine({servers}, {seats, sizes}) {
   const rows = Object.entries(seats);
@@ -61,7 +63,8 @@ export const committedShapes = (shot, layout) =>
     ? [stroke(committedLine(shot, layout), 'good', 0.062 * layout.sizes.cellHeight, {key: 'committed'})]
     : [];
 
-/** The label at the lower end of the committed line. @param {Shot} shot @param {Layout} layout @returns {Label[]} */
+/** Returns the label at the lower end of the line that marks the committed entries.
+ * @param {Shot} shot @param {Layout} layout @returns {Label[]} */
 export function committedLabels(shot, layout) {
   const {committed} = shot.shelves;
   if (!committed) return [];

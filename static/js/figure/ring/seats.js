@@ -1,4 +1,4 @@
-/** Where servers and clients stand on the ring, and where a shelf has its cells. */
+/** Computes the positions of servers and clients on the ring, and of the cells beside each server. */
 
 import {boxAround, grown} from './geometry.js';
 import {LINE_EM} from './text.js';
@@ -12,7 +12,7 @@ export const MANY_SERVERS = 6;
 const SMALL_DISC = 0.86;
 const OBSERVER_DISC = 0.8;
 
-/** The height of the line over the cells. @param {Sizes} sizes */
+/** Returns the height of the line of labels above a server's cells. @param {Sizes} sizes */
 export const labelHeight = sizes => 1.33 * sizes.labelType;
 
 /** The width of the ellipsis before the cells of a log. @param {Sizes} sizes */
@@ -31,7 +31,7 @@ export function placeCells(cells, shelf, indent, {gap, cellHeight}) {
   return places;
 }
 
-/** The middle of a disc, and the side of the ring that it is on: 1 right, -1 left, 0 top.
+/** Returns the centre of the server at index `place` on the ring, and its `side`: 1 for right, -1 for left, 0 for top.
  * @param {number} place @param {number} count @param {Fitted} geometry */
 function discPlace(place, count, {angles, drops, frame, hub, radii, scale, sizes}) {
   if (count === 1) return {...hub, side: 0};
@@ -43,7 +43,7 @@ function discPlace(place, count, {angles, drops, frame, hub, radii, scale, sizes
   return {x: hub.x + side * reach, y: hub.y - radii.y * Math.cos(angle) + drop, side};
 }
 
-/** The shelf stands beside the disc, on the outside of the ring, and the role over it.
+/** Places a server's cells (its shelf) beside its disc, on the outside of the ring, and its role label above the cells.
  * @param {{x: number, y: number, side: number}} disc @param {number} r @param {number} height of the shelf @param {Sizes} sizes */
 function shelfBeside({x, y, side}, r, height, {disc, shelfWidth, gap, roleType}) {
   const direction = side < 0 ? -1 : 1;
@@ -58,7 +58,8 @@ function shelfBeside({x, y, side}, r, height, {disc, shelfWidth, gap, roleType})
   return {shelf, card, role, isShelfBelow: false};
 }
 
-/** On a phone, the shelf stands under the disc. The role is over the disc and its crown, or under the shelf in a crowded ring.
+/** Places a server's cells (its shelf) under its disc, as on a phone. The role label goes above the disc and any crown, or
+ * under the cells in a crowded ring.
  * @param {{x: number, y: number}} disc @param {number} r @param {number} height of the shelf @param {Sizes} sizes
  * @param {'over'|'overCrown'|'under'} rolePlace */
 function shelfBelow({x, y}, r, height, {disc, shelfWidth, gap, roleType}, rolePlace) {
@@ -88,7 +89,8 @@ export function ringSeat(server, place, {servers, shelves}, geometry) {
   return {x: disc.x, y: disc.y, r: r * (server.isObserver ? OBSERVER_DISC : 1), ...parts, cells};
 }
 
-/** A face, with two lines of words between it and `limit`. @param {{x: number, y: number}} face @param {number} limit
+/** Returns the position of a client's icon, and a box for two lines of text between the icon and the x coordinate `limit`.
+ * @param {{x: number, y: number}} face @param {number} limit
  * @param {Sizes} sizes @returns {ClientSeat} */
 export function clientSeat({x, y}, limit, {disc, gap, roleType}) {
   const r = 0.7 * disc;
@@ -97,7 +99,8 @@ export function clientSeat({x, y}, limit, {disc, gap, roleType}) {
   return {x, y, r, words: {left, right, top: y - half, bottom: y + half}};
 }
 
-/** The first client has the top left corner. The second has the top right one, or on a phone stands under the first.
+/** Returns a client's position. The first client is in the top left corner. The second is in the top right corner, or on a
+ * phone under the first.
  * @param {number} place 0 or 1 @param {Seat} top the seat at the top of the ring @param {Fitted} geometry */
 export function cornerSeat(place, top, {name, frame, sizes}) {
   const {disc, gap} = sizes;

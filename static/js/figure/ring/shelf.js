@@ -1,4 +1,4 @@
-/** A server's shelf: its cells, with their labels. */
+/** Draws a server's shelf: the row of cells that shows its state, with their labels. */
 
 import {cellShapes} from './cell.js';
 import {boxAround, clamp} from './geometry.js';
@@ -11,11 +11,11 @@ import {fitted, REGULAR, SEMIBOLD, textShape, widthOf} from './text.js';
 /** @import {Cell} from '../../lenses/shared/shelf-types.js' */
 /** @import {Layout, Seat, Server, Shot, Sizes} from './types.js' */
 
-/** The alarm clock and the space after it. */
+/** The width of the alarm clock icon, including the space after it. */
 const ALARM_EM = 1.3;
 
-/** The width that each cell's label may take. A znode's path is wider than a phone's cell, so the story's entry then takes its
- * neighbours' room, and they get no labels.
+/** Returns the width available to each cell's label. If the highlighted entry's label is too wide, such as a znode's path on a
+ * phone, it takes the space of its neighbours, which then get no labels.
  * @param {Cell[]} cells @param {Seat} seat @param {Sizes} sizes @returns {Record<string, {dx: number, room: number}>} by key */
 function labelRooms(cells, {cells: places, shelf}, {gap, leastType}) {
   const widthAt = (/** @type {Cell} */ {label = ''}) => widthOf(label, leastType);
@@ -29,7 +29,8 @@ function labelRooms(cells, {cells: places, shelf}, {gap, leastType}) {
   return {[long.key]: {dx: clamp(x, shelf.left + room / 2, shelf.right - room / 2) - x, room}};
 }
 
-/** The label over a cell. A cause such as “voted yes” is darker than a field's name such as “promised”.
+/** Returns the label above a cell. A label that explains the outcome, such as “voted yes”, is darker than a field's name, such
+ * as “promised”.
  * @param {Cell} cell @param {{dx: number, room: number}} place @param {Sizes} sizes @param {Server} server @returns {Shape[]} */
 function labelShapes({label = '', icon, decides, tone}, {dx, room}, sizes, {status, shelf}) {
   const hasAlarm = icon === 'alarm';
@@ -45,7 +46,7 @@ function labelShapes({label = '', icon, decides, tone}, {dx, room}, sizes, {stat
   ];
 }
 
-/** The deciding fact has a bold outline, inside which its own box is a little smaller.
+/** Returns a cell's shapes. A cell that decides the outcome gets a bold outline, and shrinks a little to fit inside it.
  * @param {Cell} cell @param {number} width @param {Sizes} sizes @param {boolean} isCrashed @returns {Shape[]} */
 function outlinedCell(cell, width, sizes, isCrashed) {
   if (!cell.decides) return cellShapes(cell, width, sizes, isCrashed);
@@ -58,7 +59,8 @@ function outlinedCell(cell, width, sizes, isCrashed) {
   ];
 }
 
-/** Three dots before the cells, for the entries that are not drawn. @param {Seat} seat @param {Sizes} sizes */
+/** Returns an ellipsis before a server's cells, which stands for earlier entries that are not drawn.
+ * @param {Seat} seat @param {Sizes} sizes */
 function ellipsis({shelf}, sizes) {
   const width = ellipsisWidth(sizes);
   const dots = [0.14, 0.39, 0.64].map(share => circle(0.075 * width, 'solid tone-muted', {cx: share * width}));

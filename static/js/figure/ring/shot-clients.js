@@ -1,4 +1,4 @@
-/** The clients of a shot: the one that the story is about, and a second one while it has a request of its own. */
+/** Chooses and describes the clients in a frame: the one that the story is about, and a second if it has its own request. */
 
 import {clientName} from '../../core/words.js';
 import {MOST_CLIENTS} from '../choice.js';
@@ -10,7 +10,7 @@ import {wordsOf} from './shot-servers.js';
 /** @import {Scene} from './shot.js' */
 /** @import {Client} from './types.js' */
 
-/** A longer form of a request or an answer has no room beside a face. */
+/** The length of the longest request or answer that fits beside a client's icon. */
 const MOST_CHARS = 20;
 
 /** @type {Record<Asked['outcome'], {mood: Mood, tone?: Tone}>} */
@@ -27,7 +27,8 @@ function fittingForm(forms) {
   return texts.find(text => text.length <= MOST_CHARS) ?? texts[texts.length - 1];
 }
 
-/** The shortest form of a request is the thing at stake, such as “x=8” in “write x=8”. @param {Asked['request']} forms @returns {Phrase} */
+/** Returns a request's text, with its core (such as “x=8” in “write x=8”) as a separate part that can be highlighted. The core
+ * is the shortest of the wordings in `forms`. @param {Asked['request']} forms @returns {Phrase} */
 function requestPhrase(forms) {
   const [whole, core] = [fittingForm(forms), fittingForm(forms.slice(-1))];
   const at = whole.lastIndexOf(core);
@@ -54,8 +55,8 @@ function exchangeOf({i18n, view, requests}, id) {
   return {request, answer: [{text: fittingForm(asked.answer), tone}], mood};
 }
 
-/** The clients to draw: the two that matter most. They stay in the cluster's order, so that they keep their places.
- * @param {Scene} scene */
+/** Returns the clients to draw, at most two, preferring those that the story is about. They stay in the cluster's order, so
+ * that they keep their positions. @param {Scene} scene */
 function chosenClients({requests, position: {subject, told}, view}) {
   const all = Object.keys(requests);
   const ofStory = told.flatMap(({narration}) => [narration.client ?? [], narration.subject].flat()).reverse();

@@ -1,4 +1,5 @@
-/** The majority that has decided a story. It stays to the last frame, because it is the reason for what follows. */
+/** Chooses the majority to draw a band around. A majority that decided the story's outcome stays visible to the last frame,
+ * because it explains what follows. */
 
 import {serversOf} from '../../core/leaders.js';
 import {sidesOf, strengthOf} from '../board/headed.js';
@@ -10,13 +11,13 @@ import {bandWords} from './band-words.js';
 /** @import {Majority} from './types.js' */
 
 const COPIES = 'beat.slots.copies';
-/** A transaction needs every vote, so those votes are no majority. */
+/** The label of a transaction's yes votes. They get no majority band, because a transaction needs every vote. */
 const ALL_VOTES = 'beat.slots.yes';
-/** The band around the servers that are left after a fault. It is shown only during its own sentence. */
+/** The label of the band around the servers that are left after a fault. That band is shown only during its own sentence. */
 const LEFT = 'beat.slots.majority';
-/** The band around the larger side of a partition. */
+/** The label of the band around the majority side of a partition. */
 const SIDE = 'stage.band.side';
-/** The bands of the majorities that have elected a leader or promised a proposer. They disappear when it crashes. */
+/** The labels of majorities that back a leader or a proposer. Their bands disappear when that server crashes. */
 const OF_LEADERS = ['beat.slots.votes', 'beat.slots.synced', 'beat.slots.promises'];
 
 /** @param {Scene} scene @param {Narration} narration @returns {Band|null} */
@@ -29,9 +30,8 @@ function bandIn({lens, view, time, position}, narration) {
   return OF_LEADERS.includes(band.label) && view.nodes[band.node]?.status === 'crashed' ? null : band;
 }
 
-/** The band around the side of a partition that has a majority of running servers. There is none with observers, because it would
- * enclose more servers than it counts.
- * @param {Scene} scene @returns {Band|null} */
+/** Returns the band around the side of a partition that has a majority of running servers. Returns null if that side includes
+ * observers, because the band would enclose more servers than its label counts. @param {Scene} scene @returns {Band|null} */
 function largerSide({lens, view}) {
   const running = serversOf(view, lens).filter(id => view.nodes[id].status === 'up');
   const sides = sidesOf(view, view.network.groups).map(side => side.filter(id => running.includes(id)));
@@ -42,8 +42,8 @@ function largerSide({lens, view}) {
   return members ? {label: SIDE, node: '', members} : null;
 }
 
-/** The majority that the frame shows. A new leader's election stays in sight, and the band of its first copies replaces it only
- * during their own sentence.
+/** Returns the majority to show in this frame, or null. A majority that elected a leader stays visible. The majority that
+ * stores the leader's entry replaces it only during the sentence about that entry.
  * @param {Scene} scene @returns {Majority|null} */
 export function majorityOf(scene) {
   const {lens, i18n, view, position} = scene;

@@ -1,4 +1,4 @@
-/** A server of a shot: its shelf, what the picture adds to its role, and all of it in words. */
+/** Describes a server for one frame: its cells, its role and faults, and a text for screen readers. */
 
 import {leaders} from '../../core/leaders.js';
 import {statusWord} from '../../core/words.js';
@@ -20,7 +20,7 @@ export function timeLeft({lens, view, time, timingOut}, id) {
   return timingOut.includes(id) ? 0 : Math.max(0, 1 - passed);
 }
 
-/** Words for what is wrong with a machine, such as “crashed” or “not heard”, the gravest first. “restarted” is among them.
+/** Returns the texts for a server's conditions, such as “crashed”, “not heard” or “restarted”, the most serious first.
  * @param {Scene} scene @param {string} id @returns {Phrase} */
 function conditionsOf(scene, id) {
   const {lens, i18n, view, position} = scene;
@@ -50,7 +50,7 @@ export function cellInWords({label, text, look, note, verdict, discarded}, {t}) 
   return [held && remarks ? `${held} (${remarks})` : held, discarded && `${discarded.text} (${discarded.why})`];
 }
 
-/** A server's description for a screen reader. It includes a role such as “follower”, which the shelf leaves out.
+/** Returns a server's description for a screen reader. It includes a role such as “follower”, which the picture leaves out.
  * @param {Scene} scene @param {string} id @param {Shelf} shelf @param {Phrase} conditions */
 function serverInWords(scene, id, {cells, flag}, conditions) {
   const {lens, i18n, view, names, players} = scene;

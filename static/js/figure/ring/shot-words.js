@@ -1,11 +1,11 @@
-/** What a shot shows besides the servers' own state, in words for a screen reader. */
+/** Describes for screen readers what a frame shows beyond each server's own state. */
 
 import {cellInWords} from './shot-servers.js';
 
 /** @import {I18n} from '../../types.js' */
 /** @import {Shot} from './types.js' */
 
-/** Lines that say which servers hold the entry at stake. Servers that hold the same share a line.
+/** Returns lines that say which servers hold the entry that the story follows. Servers with the same description share a line.
  * @param {Shot['servers']} servers @param {I18n} i18n */
 function holderLines(servers, i18n) {
   const held = servers.flatMap(({id, shelf}) =>

@@ -1,4 +1,5 @@
-/** The shot of one frame, as a pure function of the cluster and the story's position. position.js reads those from a page. */
+/** Computes a shot, the description of all that one frame shows except messages. It is a pure function of the cluster's state
+ * and the story's progress, which position.js reads from the page. */
 
 import {serversOf} from '../../core/leaders.js';
 import {Moment} from '../../lenses/shared/boards/moment.js';
@@ -12,8 +13,8 @@ import {serverOf, timeLeft} from './shot-servers.js';
 /** @import {Cells} from '../story/types.js' */
 /** @import {Shot} from './types.js' */
 
-/** Where a story stands. `subject` has the servers and clients that its sentence is about, the acting one first, and `cells` the
- * cells. @typedef {Plot & {subject: string[], cells: Cells}} Position */
+/** The progress of a story. `subject` lists the servers and clients that the current sentence is about, the acting one first.
+ * `cells` lists the cells that the sentence is about. @typedef {Plot & {subject: string[], cells: Cells}} Position */
 /**
  * All that a shot is made from.
  * @typedef {object} Scene
@@ -41,7 +42,8 @@ function mapCells(shelves, change) {
   return {...shelves, servers: Object.fromEntries(servers)};
 }
 
-/** The cells that the sentence names are the deciding facts, unless the lens has chosen one. @param {Shelves} shelves @param {Cells} named */
+/** Marks the cells that the sentence names as `decides`, which outlines them, unless the protocol's lens has already marked a
+ * cell. @param {Shelves} shelves @param {Cells} named */
 function withDeciding(shelves, named) {
   if (!named.length || Object.values(shelves.servers).some(({cells}) => cells.some(it => it.decides))) return shelves;
   return mapCells(shelves, (cell, id) => {
@@ -50,7 +52,8 @@ function withDeciding(shelves, named) {
   });
 }
 
-/** Beside an open question, the picture shows what the servers hold, and nothing that follows from it. @param {Shelves} shelves */
+/** Removes notes, verdicts and other conclusions, so that the picture does not give away the answer to an open question.
+ * @param {Shelves} shelves */
 const withoutConclusions = shelves => ({
   ...mapCells(shelves, ({decides, note, verdict, ...cell}) => cell),
   committed: undefined,
@@ -66,7 +69,8 @@ function shelvesOf({lens, i18n, trace, view, time, position: {subject, cells, ..
   return lens.isUnconcluded ? withoutConclusions(shelves) : withDeciding(shelves, cells);
 }
 
-/** The links that are cut although their ends are on the same side. @param {View['network']['cut']} cut @param {string[][]} sides */
+/** Returns the cut links that a partition does not explain, because their ends are not on two different sides of it.
+ * @param {View['network']['cut']} cut @param {string[][]} sides */
 function cutWithin(cut, sides) {
   const sideOf = (/** @type {string} */ id) => sides.findIndex(side => side.includes(id));
   return cut.filter(([from, to]) => sideOf(from) < 0 || sideOf(to) < 0 || sideOf(from) === sideOf(to));
@@ -94,7 +98,7 @@ export function shotOf(scene) {
   };
 }
 
-/** The same shot at a later time, before the next event: only the timers have run on.
+/** Returns a copy of a frame's content with the timers advanced to `time`. No event may lie between the frame and `time`.
  * @param {Shot} shot @param {Scene} scene @param {number} time @returns {Shot} */
 export const shotAt = (shot, scene, time) => ({
   ...shot,

@@ -1,4 +1,5 @@
-/** The ring as a still of some 50 to 100 px in a list: discs, faces, cuts and messages. It has no room for shelves or words. */
+/** Draws the ring as a thumbnail of about 50 to 100 px. It shows servers, clients, cut links and messages, but no cells or
+ * labels. */
 
 import {share} from '../../core/reduce.js';
 import {discShape} from './disc.js';
@@ -16,7 +17,7 @@ import {unwalledCuts, wallsOf} from './walls.js';
 /** @import {Shape} from '../board/shapes.js' */
 /** @import {Layout, Shot} from './types.js' */
 
-/** More would hide the discs. */
+/** A thumbnail shows at most this many messages, because more would hide the servers. */
 const MOST_MESSAGES = 8;
 
 /** @param {Shot} shot @returns {Shot} */

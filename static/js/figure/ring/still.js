@@ -1,4 +1,4 @@
-/** From a page's context to the shapes of one frame, without a DOM. */
+/** Builds the shapes of one frame from a page's context. It needs no DOM. */
 
 import {flightShapes} from './flights.js';
 import {layOut} from './layout.js';

@@ -1,4 +1,4 @@
-/** Finds what a pointer hits in the ring or the lined-up picture, and draws the marks for what is selected or under the mouse. */
+/** Finds the node, link or message at a point of the picture, and highlights what is selected or under the mouse. */
 
 import {distance, pathOf} from './geometry.js';
 import {routeOf} from './routes.js';
@@ -8,7 +8,8 @@ import {routeOf} from './routes.js';
 /** @import {Link, Surface} from '../stage-types.js' */
 /** @import {Box, Layout, Point, Seat, Shot} from './types.js' */
 
-/** The distance from a disc's rim to the middle of its timer's button, and to the circle around a selected disc. */
+/** The distances from the edge of a server's disc to the centre of its timer button, and to the circle that marks it as
+ * selected. */
 const TIMER_PX = 22,
   SELECTED_PX = 9;
 
@@ -22,8 +23,8 @@ function distanceToSegment(point, a, b) {
   return distance(point, {x: a.x + part * dx, y: a.y + part * dy});
 }
 
-/** The link whose route passes nearest to a point. There is none in the lined-up picture, where routes overlap.
- * @param {Layout} layout @param {Point} point @param {number} margin */
+/** Returns the link whose route passes nearest to a point, within `margin`. When the servers are drawn in rows, routes overlap,
+ * so no link is returned. @param {Layout} layout @param {Point} point @param {number} margin */
 function linkAt(layout, point, margin) {
   const ids = layout.isLined ? [] : Object.keys(layout.seats);
   const links = ids.flatMap((src, i) => ids.slice(i + 1).map(dst => ({src, dst})));
@@ -43,8 +44,8 @@ function rowAt({seats}, point) {
   return {id, column};
 }
 
-/** The place of the button that fires a server's timer. Shelves and roles are outside the ring, so it is inside, or before the
- * server's row.
+/** Returns the position of the button that fires a server's timer. It is inside the ring, because the cells and role labels are
+ * outside. When the servers are drawn in rows, it is left of the row.
  * @param {Layout} layout @param {Seat} seat @returns {Point} */
 function timerSpot({hub, isLined}, {x, y, r}) {
   const angle = isLined ? Math.PI : Math.atan2(hub.y - y, hub.x - x);

@@ -2,5 +2,6 @@
 
 import {labelsOf} from './labels.js';
 
-/** Discs, crowns, shelves, faces and labels. @param {import('./types.js').Shot} shot @param {import('./types.js').Layout} layout */
+/** Returns the bounding boxes of the servers with their crowns and cells, of the clients, and of all labels.
+ * @param {import('./types.js').Shot} shot @param {import('./types.js').Layout} layout */
 export const takenBoxes = (shot, layout) => labelsOf(shot, layout).taken;

@@ -1,4 +1,4 @@
-/** Lines of text as shapes, and how they are made to fit. */
+/** Builds shapes for lines of text, and shrinks or shortens text to fit a width. */
 
 import {stageWidth} from '../../core/widths.js';
 import {round} from './geometry.js';
@@ -10,7 +10,7 @@ import {round} from './geometry.js';
 export const REGULAR = 400,
   SEMIBOLD = 600,
   BOLD = 700;
-/** From the middle of a line to its baseline, and the height of a line. */
+/** The distance from the vertical middle of a line of text to its baseline. `LINE_EM` is the height of a line. */
 const BASELINE_EM = 0.33;
 export const LINE_EM = 1.15;
 
@@ -27,7 +27,8 @@ const attributesOf = ({x = 0, y = 0, size, tone = 'ink', weight = SEMIBOLD, anch
   class: `tone-${tone}`,
 });
 
-/** One line, whose middle is at the height `y`. @param {string} words @param {Setting} setting @returns {Shape} */
+/** Returns the shape for one line of text, vertically centred on `y`.
+ * @param {string} words @param {Setting} setting @returns {Shape} */
 export const textShape = (words, setting) => ['text', attributesOf(setting), words];
 
 /** @param {Phrase} phrase @param {number} size */
@@ -44,7 +45,8 @@ export function phraseShape(phrase, {tone = 'muted', ...setting}) {
   return ['text', attributesOf({...setting, tone, weight: REGULAR}), ...spans];
 }
 
-/** Words with an ellipsis in their middle, if they are too wide. @param {string} words @param {number} room
+/** Returns the text, shortened with an ellipsis in its middle if it is wider than `room`.
+ * @param {string} words @param {number} room
  * @param {number} size @param {number} weight */
 export function shortened(words, room, size, weight) {
   const letters = [...words];
@@ -56,7 +58,7 @@ export function shortened(words, room, size, weight) {
   return short;
 }
 
-/** Words that are too wide get smaller type first, and are then shortened.
+/** Fits text into the width `room`: first by reducing its font size down to `least`, and then by shortening it.
  * @param {string} words @param {number} room @param {{size: number, least: number, weight: number}} type */
 export function fitted(words, room, {size, least, weight}) {
   const fitting = Math.max(least, Math.min(size, (size * room) / widthOf(words, size, weight)));
@@ -64,8 +66,8 @@ export function fitted(words, room, {size, least, weight}) {
   return {words: short, size: fitting, width: widthOf(short, fitting, weight)};
 }
 
-/** A phrase that is too wide gets smaller type first, and then its widest part is shortened.
- * @param {Phrase} phrase @param {number} room
+/** Fits a text of several coloured parts into the width `room`: first by reducing its font size down to `least`, and then by
+ * shortening its widest part. @param {Phrase} phrase @param {number} room
  * @param {{size: number, least: number}} type */
 export function fittedPhrase(phrase, room, {size, least}) {
   const fitting = Math.max(least, Math.min(size, (size * room) / phraseWidth(phrase, size)));

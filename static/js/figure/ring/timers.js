@@ -1,5 +1,5 @@
-/** The thin rims that show how much of each server's time-out is left. They have their own layer, because they change while nothing
- * else does. */
+/** Draws the thin arc around each server that shows how much of its timeout is left. The arcs have their own layer, because
+ * they change while nothing else does. */
 
 import {DISC_RADIUS, RIM_RADIUS} from './disc.js';
 import {arc, circle, group, transform} from './marks.js';
@@ -7,7 +7,7 @@ import {arc, circle, group, transform} from './marks.js';
 /** @import {Shape} from '../board/shapes.js' */
 /** @import {Layout, Shot} from './types.js' */
 
-/** The timers' rims. A server that counts votes shows those on its rim instead.
+/** Returns the timer arc of each server. A server that is counting votes gets none, because its votes are shown in that place.
  * @param {Shot} shot @param {Layout} layout @returns {Shape[]} */
 export function timerShapes({servers}, {seats}) {
   return servers.flatMap(({id, timer, status, shelf}) => {

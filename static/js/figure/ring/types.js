@@ -1,4 +1,5 @@
-/** The way to the picture is: a lens's shelves → shot → layout → shapes. Lengths are in CSS px. */
+/** The types for drawing a frame. A protocol's lens describes each server's cells (`Shelves`). From those come the frame's
+ * content (`Shot`), then its positions (`Layout`), and then SVG shapes. Lengths are in CSS px. */
 
 /** @import {Phrase, Shelf, Shelves} from '../../lenses/shared/shelf-types.js' */
 
@@ -28,7 +29,7 @@
  * @property {string} said all of it in words, for a screen reader
  */
 
-/** The majority that has decided. `count` reads “3 of 5”, and `words` “voted for n2”.
+/** A majority to highlight, with the two parts of its label: `count`, such as “3 of 5”, and `words`, such as “voted for n2”.
  * @typedef {{members: string[], count: string, words: string}} Majority */
 
 /**
@@ -64,7 +65,8 @@
  *   isShelfBelow: boolean, cells: Record<string, Point & {width: number}>}} Seat
  */
 
-/** A client's face, and the room for its request and answer. @typedef {Point & {r: number, words: Box}} ClientSeat */
+/** The position of a client's icon, and the box (`words`) for its request and answer.
+ * @typedef {Point & {r: number, words: Box}} ClientSeat */
 
 /**
  * @typedef {object} Layout

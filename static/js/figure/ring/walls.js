@@ -1,19 +1,22 @@
-/** A partition: the servers of each side sit together, and a wall runs between the sides. */
+/** Lays out a network partition. The servers of each side are placed together, and a line (a wall) is drawn between the sides. */
 
 import {between, mix, rounded} from './geometry.js';
 
 /** @import {Layout, Point, Seat, Server, Shot} from './types.js' */
 
-/** The number of the only side that a node is on, or -1. @param {string[][]} sides @param {string} id */
+/** Returns the index of the partition's side that a node is on, or -1 if the node is on no side or on several.
+ * @param {string[][]} sides @param {string} id */
 function sideOf(sides, id) {
   const own = sides.filter(side => side.includes(id));
   return own.length === 1 ? sides.indexOf(own[0]) : -1;
 }
 
-/** Whether a line can divide the servers. None can if a server reaches several sides. @param {Shot} shot */
+/** Whether the partition can be drawn as dividing lines. That requires every server to be on exactly one side.
+ * @param {Shot} shot */
 const hasWalls = ({servers, sides}) => sides.length > 0 && servers.every(({id}) => sideOf(sides, id) >= 0);
 
-/** The links that are cut and have no wall across them. @param {Shot} shot @returns {[from: string, to: string][]} */
+/** Returns the cut links that must be drawn individually, because no dividing line of a partition shows them.
+ * @param {Shot} shot @returns {[from: string, to: string][]} */
 export function unwalledCuts(shot) {
   const {sides, servers, clients, cutLinks} = shot;
   const ids = (hasWalls(shot) ? [] : [...servers, ...clients])
@@ -24,7 +27,7 @@ export function unwalledCuts(shot) {
   return [...cutLinks, ...ids.flatMap(from => apartFrom(from).map(to => /** @type {[string, string]} */ ([from, to])))];
 }
 
-/** The servers in an order in which each side of the partition is together. @param {Shot} shot */
+/** Returns the servers, ordered so that those on the same side of the partition are adjacent. @param {Shot} shot */
 export function bySide(shot) {
   const {servers, sides} = shot;
   if (!hasWalls(shot)) return servers;
@@ -33,15 +36,15 @@ export function bySide(shot) {
   return [...servers].sort((a, b) => firstOfSide(a) - firstOfSide(b));
 }
 
-/** Whether the two clients are on different sides of a wall. @param {Shot} shot */
+/** Whether a partition's dividing line separates the two clients. @param {Shot} shot */
 export function areClientsApart(shot) {
   const [first = -1, second = -1] = shot.clients.map(({id}) => sideOf(shot.sides, id));
   return hasWalls(shot) && first >= 0 && second >= 0 && first !== second;
 }
 
-/** The servers clockwise from the top. They keep their seats if every side already sits together. The first client stands
- * beside the last seat, so the ring turns until that seat is on the client's side. A second client on another side stands
- * beside the top seat, so the wall must run between those two seats. @param {Shot} shot */
+/** Returns the servers in clockwise order from the top, with each side of a partition together. The first client is drawn
+ * beside the last server, so the ring is rotated until that server is on the client's side. If a second client is on another
+ * side, the rotation also puts a server of that side at the top, if possible. @param {Shot} shot */
 export function ringOrder(shot) {
   const {servers, sides, clients} = shot;
   if (!hasWalls(shot)) return servers;
@@ -55,8 +58,8 @@ export function ringOrder(shot) {
   return [...order.slice(turn), ...order.slice(0, turn)];
 }
 
-/** The piece of a wall that leads out of the ring between two neighbouring servers, from the inside outwards.
- * @param {Seat} a @param {Seat} b the next one clockwise @param {Layout} layout
+/** Returns the piece of a partition's dividing line that leaves the ring between two neighbouring servers, from the inside
+ * outwards. @param {Seat} a @param {Seat} b the next one clockwise @param {Layout} layout
  * @param {boolean} partsClients whether it also runs between the two clients @returns {Point[]} */
 function wayOut(a, b, {seats, clients, hub, sizes, geometry}, partsClients) {
   const [top] = Object.values(seats);

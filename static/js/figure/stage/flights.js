@@ -84,7 +84,7 @@ export class Flights {
     canvas.after(this.root);
     /** @type {Map<Figure|Pill, Glider>} */ this.gliders = new Map();
     /** The way of each pill, which stands still. @type {Map<Pill, Element>} */ this.routes = new Map();
-    /** Unused elements for messages' discs, kept for reuse and grouped by the image that is drawn on them.
+    /** Unused elements for the dots of messages, kept for reuse and grouped by the image that is drawn on them.
      * @type {Map<ImageBitmap, HTMLElement[]>} */
     this.spare = new Map();
   }

@@ -98,7 +98,7 @@ function backedHue(lens, view, state) {
 const byzantineSigns = ({byzantine}, i18n) =>
   byzantine ? [{sign: 'lies', title: i18n.t('stage.lies', {lie: i18n.t(`stage.lie.${byzantine}`)})}] : [];
 
-/** Returns a node's signs with all its locks, including a locked account, replaced by a single padlock.
+/** Returns a node's status icons (`signs`), with all its locks, including a locked account, replaced by a single padlock.
  * @param {import('../../types.js').NodeSign[]} signs
  * @param {import('../../types.js').Holding|null} holding */
 function withPadlock(signs, holding) {

@@ -89,8 +89,8 @@ function trafficOf(ctx, {view}, beat) {
   return !beat.message && (beat.event || beat.about || isPredicted) ? 'news' : 'wave';
 }
 
-/** Returns the virtual time at which the picture comes to rest. Returns undefined if that is not known, or if the user may
- * want to pick any message: when messages are delivered by hand, or in a room that is paused between stories.
+/** Returns the virtual time at which the animation will pause. Returns undefined if that is not known, or if the user may want
+ * to pick any message: when messages are delivered by hand, or in a room that is paused between stories.
  * @param {Ctx} ctx @param {Partial<Shown>} shown @param {Narration} [beat] */
 function restingTime({direction, playhead, story}, {view, time = 0, playing}, beat) {
   const played = playhead?.directed ? playhead.player?.beat : undefined;
@@ -101,8 +101,8 @@ function restingTime({direction, playhead, story}, {view, time = 0, playing}, be
   return end ?? (standsStill ? time : undefined);
 }
 
-/** Returns the ids of the messages whose loss a sentence describes. Returns undefined once the next beat has begun to move:
- * the sentence is then still on screen, but the picture is no longer about those messages.
+/** Returns the ids of the messages whose loss a sentence describes. Returns undefined once the story's next step has begun to
+ * play: the sentence is then still on screen, but the picture is no longer about those messages.
  * @param {Ctx} ctx @param {Narration} [narration] @returns {number[]|undefined} */
 function lostIn({playhead, lens}, narration) {
   const coming = playhead?.directed && playhead.player?.beat?.narrations?.[lens.service];
@@ -113,5 +113,5 @@ function lostIn({playhead, lens}, narration) {
 const isPrepared = ({direction, store, narrator}) =>
   direction?.since !== undefined || Boolean(store?.isRecording || narrator?.script || direction?.isLecture);
 
-/** Whether a shot is directed by a written step or question, and not by a generated story. @param {Shot} [shot] */
+/** Whether the frame belongs to a hand-written lesson step or question, and not to a generated story. @param {Shot} [shot] */
 export const isDirected = shot => shot?.traffic === 'step' || shot?.traffic === 'question';

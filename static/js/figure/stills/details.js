@@ -1,4 +1,4 @@
-/** A moment of the picture *Details* as a drawing that stands still. */
+/** Draws one moment of the *Details* picture as a static SVG image. */
 
 import {svg} from '../../core/dom.js';
 import {drawMessages} from '../stage/still-messages.js';

@@ -36,7 +36,8 @@ export function draw(asked, makers) {
   return JSON.stringify({drawing: String(still), words: [...words.childNodes].map(piece)});
 }
 
-/** Gives the context what a room or a lesson would. @param {Ctx} ctx @param {Asked} asked */
+/** Sets up `ctx` as a room page (if `quiet`) or a lesson page would, so that the image matches that page.
+ * @param {Ctx} ctx @param {Asked} asked */
 function direct(ctx, {run, service, plain, quiet, scenario, hide, asks, lanes}) {
   const lens = ctx.lenses.of(service);
   if (quiet) {
@@ -50,8 +51,8 @@ function direct(ctx, {run, service, plain, quiet, scenario, hide, asks, lanes}) 
   if (asks) ctx.lens = unconcluded(ctx.lens);
 }
 
-/** Returns the direction for a still of the ring: that of a lesson's sentence, or of a scenario's latest sentence. A room's
- * still and any other run have none.
+/** Returns what a static image of the ring should highlight: the direction of a lesson's sentence, or of a scenario's latest
+ * sentence. Images of a room or of any other run have no direction.
  * @param {Ctx} ctx @param {Asked} asked @returns {Ctx['direction']} */
 function directionOf(ctx, {run, seq, quiet, topics, named}) {
   if (quiet) return ctx.direction;
@@ -61,7 +62,8 @@ function directionOf(ctx, {run, seq, quiet, topics, named}) {
   return line && directionOfLine(line, run.view);
 }
 
-/** The ring with shelves or the lined-up picture, unless a page would choose *Details*. @param {Ctx} ctx @param {Asked} asked */
+/** Draws the servers in a ring or in rows. Returns undefined if the *Details* picture should be drawn instead.
+ * @param {Ctx} ctx @param {Asked} asked */
 function ringOf(ctx, asked) {
   const {seq, time, film, width, height} = asked;
   const direction = directionOf(ctx, asked);

@@ -1,4 +1,5 @@
-/** Finds what an author's sentence points at, but its picture does not draw. `lesson check` and the scenarios' tests use this. */
+/** Finds things that a lesson's or scenario's sentence points at, but that the picture does not draw. `lesson check` and the
+ * scenarios' tests use this. */
 
 import {lessonTape, linesOfRun} from '../player/tape.js';
 import {directionOfSentence} from '../pointers.js';
@@ -17,9 +18,10 @@ import {directStage} from '../authored/beat.js';
 /** @import {Line} from '../player/tape.js' */
 /** @import {Makers, Recorded} from './recorded.js' */
 /** @typedef {ReturnType<typeof frameOf>} Frame */
-/** A lesson has `steps`. A scenario's sentences are in its run. @typedef {Recorded & {steps?: Step[]|null}} Told */
+/** A recorded lesson or scenario. A lesson's sentences are in `steps`, and a scenario's are in the recorded run.
+ * @typedef {Recorded & {steps?: Step[]|null}} Told */
 
-/** The picture of a lesson in a window of 390×664. What has room there has room anywhere. */
+/** The size of a lesson's picture in a 390×664 phone window. Whatever fits at this size also fits at larger ones. */
 export const PHONE = {width: 390, height: 390};
 
 /** @param {Told} told @returns {Line[]} each with its direction and the moment at which it rests */
@@ -33,12 +35,12 @@ function linesOf({run, steps}) {
   });
 }
 
-/** A lesson's sentence is read where it rests. A scenario's is also read where it is said, because a room plays on under it.
- * @param {Line} line */
+/** Returns the moments at which to check a sentence. A lesson's sentence is checked where the animation pauses. A scenario's is
+ * also checked where it first appears, because the simulation keeps running while it is read. @param {Line} line */
 const momentsOf = ({seq, time, rest = {seq, time}, step}) => (step ? [rest] : [{seq, time}, rest]);
 
-/** Yields a page's context for each moment at which a sentence is read, and for each of its services that has the ring or the rows.
- * @param {Told} told @param {Makers} makers @returns {Generator<{ctx: Ctx, line: Line}>} */
+/** Yields a page context for each moment at which a sentence is read, and for each service shown then. Services drawn as
+ * *Details* are skipped. @param {Told} told @param {Makers} makers @returns {Generator<{ctx: Ctx, line: Line}>} */
 export function* restsOf(told, makers) {
   const ctx = recordedContext(told, makers);
   const {store, lenses, playhead} = ctx;
@@ -79,11 +81,12 @@ function isPartDrawn(name, {shot, layout}) {
   return isShown(first, rest.slice('at '.length));
 }
 
-/** A coordinator's label counts its votes, and ZAB's servers have theirs in a cell.
+/** Whether a cell shows voting: either a `vote` cell, as in ZAB, or a coordinator's `disk` cell with a count in its label.
  * @param {import('../../lenses/shared/shelf-types.js').Cell} cell */
 const isCount = ({key, label = ''}) => key === 'vote' || (key === 'disk' && /\d/.test(label));
 
-/** The names that a sentence points at, and that are not in its frame. @param {Ctx} ctx @param {Frame} frame */
+/** Returns the names of the things that the current sentence points at, but that the frame does not draw.
+ * @param {Ctx} ctx @param {Frame} frame */
 export function undrawnIn(ctx, frame) {
   const {named = [], hide = []} = ctx.direction ?? {};
   const {seats, clients} = frame.layout;
@@ -98,7 +101,8 @@ export function undrawnIn(ctx, frame) {
   ];
 }
 
-/** Of two pictures beside each other, or of two moments, one is enough.
+/** Finds the sentences that point at something undrawn. If a sentence is checked in several pictures or at several moments, a
+ * thing needs to be drawn in only one of them.
  * @param {Told} told @param {Makers} makers @returns {string} JSON: each sentence that lacks something, with its step and the names */
 export function missingEvidence(told, makers) {
   /** @type {Map<Line, string[]>} */ const lacking = new Map();

@@ -1,4 +1,4 @@
-/** The context of a recorded run where there is no browser. */
+/** Builds the context (`Ctx`) for drawing a recorded run outside a browser. */
 
 import './document.js';
 import {I18n} from '../../core/i18n.js';

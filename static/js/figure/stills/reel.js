@@ -1,4 +1,4 @@
-/** The frames of a GIF that is made without a browser: the moments and beats of the show that a page would play. */
+/** Computes the frames of a GIF without a browser. They show the same moments and sentences that a page would play. */
 
 import {narrationsOfRun} from '../player/directed.js';
 import {directedBeats, scriptedBeats} from '../player/lines.js';
@@ -10,9 +10,9 @@ import {recordedContext} from './recorded.js';
 /** @import {Ctx, MakeLens} from '../../types.js' */
 /** @import {Recorded} from './recorded.js' */
 /** `start` is in virtual µs. @typedef {{start: number, isScripted: boolean}} Film */
-/** A frame of a film, `ms` after its beginning. @typedef {Film & {ms: number}} Position */
+/** Identifies a frame of a film by its playback time `ms`. @typedef {Film & {ms: number}} Position */
 
-/** Cutting a run into beats takes long, so the frames of one film share them.
+/** Caches the latest film's story steps (beats) for all its frames, because computing them from a run is slow.
  * @type {{key: string, beats: import('../player/tape.js').TapeBeat[]}|undefined} */
 let lastCut;
 
@@ -26,7 +26,8 @@ function openShow(ctx, {run, service, lang}, {start, isScripted}) {
   return show;
 }
 
-/** Lets the show run at a position, so that its messages fly. @param {Ctx} ctx @param {Recorded} recorded @param {Position} position */
+/** Seeks the film's player to `position` and starts it, so that messages are drawn in flight.
+ * @param {Ctx} ctx @param {Recorded} recorded @param {Position} position */
 export function playAt(ctx, recorded, position) {
   const show = openShow(ctx, recorded, position);
   ctx.playhead.reduced = () => false;
@@ -34,7 +35,7 @@ export function playAt(ctx, recorded, position) {
   if (!show.isOver) show.start();
 }
 
-/** Frames that show the same have the same position, and are drawn once.
+/** Lists the frames of a film, one for every `frameMs`. Identical frames get the same position, so that they are drawn once.
  * @param {Recorded & Film & {frameMs: number}} asked @param {Record<string, MakeLens>} makers
  * @returns {string} JSON: each frame's moment, beat and position */
 export function reel(asked, makers) {

@@ -1,4 +1,4 @@
-/** A moment of the stage as a drawing that stands still, and can be printed at any size. */
+/** Draws one moment of the stage as a static SVG image, which can be printed at any size. */
 
 import {set, svg} from '../../core/dom.js';
 import {drawShapes} from '../board/shapes.js';
@@ -6,7 +6,8 @@ import {frameShapes} from '../ring/still.js';
 
 /** @import {Ctx, Shown} from '../../types.js' */
 
-/** Puts the playhead at an event. @param {Ctx} ctx @param {number} seq
+/** Sets the displayed moment (the playhead) to the event `seq`.
+ * @param {Ctx} ctx @param {number} seq
  * @param {number} [at] in virtual µs, where messages have gone on since that event @returns {Shown} */
 export function show({store, playhead}, seq, at) {
   const view = store.viewAt(seq);
@@ -32,7 +33,7 @@ export function makeImage(still, label) {
   set(still, {role: 'img', 'aria-label': label});
 }
 
-/** The ring with shelves, or the lined-up picture. `top` and `bottom` are left free, in px.
+/** Returns a static SVG of the servers in a ring or in rows. `top` and `bottom` are margins in px.
  * @param {Ctx} ctx @param {number} seq @param {string} label
  * @param {{width: number, height: number, top?: number, bottom?: number}} box @param {number} [at]
  * @param {typeof frameShapes} [shapesOf] @returns {SVGSVGElement} */

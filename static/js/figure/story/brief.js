@@ -12,8 +12,8 @@ import {isSameRequest} from '../../lenses/stories/cues.js';
 /** The phases that an answer makes needless: how requests travel, and how the logs are repaired and committed. */
 const IMPLIED = ['request', 'repair', 'commit'].map(name => `beat.phase.${name}`);
 
-/** Matches the beats of the `IMPLIED` phases that are kept, because they show how the outcome comes about: a new leader
- * commits an entry of an earlier term, or an entry is removed. */
+/** Matches the steps that are kept although their phase is in `IMPLIED`, because they show how the outcome comes about: a new
+ * leader commits an entry of an earlier term, or an entry is removed. */
 const DECISIVE = /\.(inherits|truncates|replaced)$/;
 
 /** Without a look-ahead a story may end before the write's fate, and with a seeded bug the steps are its point.
@@ -47,7 +47,7 @@ const isOtherSuccess = ({key, params}, answer, {conclusion}) =>
   conclusion.some(it => it.key === key && it.outcome === 'majority') &&
   !isSameRequest(params.op, answer.params.op);
 
-/** Whether a beat only repeats that a server leads, after an earlier beat has described its election. The reply to the
+/** Whether a story's step only repeats that a server leads, after an earlier step has described its election. The reply to the
  * write shows that anyway. @param {Narration} beat @param {Narration[]} beats */
 const isConfirmedLeader = (beat, beats) =>
   beat.phase === 'beat.phase.leader' &&

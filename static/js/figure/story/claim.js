@@ -1,6 +1,6 @@
-/** Builds the story for a claim of *Show me…*, with one beat for each sentence of its script. A beat plays from the time
- * of the previous sentence to the time of its own, and rests there. Tallies, such as the votes of a majority, are taken
- * from the protocol's generated story. */
+/** Builds the story for a claim of *Show me…*, a scripted demonstration. Each sentence of the script becomes one step (a beat),
+ * which plays from the time of the previous sentence to its own time, and pauses there. Tallies, such as the votes of a
+ * majority, are taken from the protocol's generated story. */
 
 import {bodyOf, endedBy} from '../../core/events.js';
 import {movementMs} from './motion.js';
@@ -13,8 +13,8 @@ import {beatsOf, flightsIn} from './timing.js';
 /** @import {Plan} from './plan.js' */
 /** @import {Beat, Cells, Narration, Origin} from './types.js' */
 
-/** The longest wall time for which a beat moves. Its sentence describes the state at the beat's end, so the picture
- * should get there early in the reading. */
+/** The longest wall time for the animation of one step. The step's sentence describes the state at its end, so the picture
+ * should get there while the sentence is still being read. */
 const LONGEST_MOVEMENT_MS = 2200;
 
 /** @param {Beat} beat @returns {Beat} */
@@ -69,7 +69,8 @@ function narrationOf(said, pointers, run, whole) {
   };
 }
 
-/** Returns the plan of a claim's story, or null if the script does not reach its last sentence because somebody has acted.
+/** Returns the plan of the story for a scripted demonstration (a claim). Returns null if the script does not reach its last
+ * sentence because a user has acted.
  * @param {Ctx} ctx @param {Origin} origin from the room's beginning on @param {Future} future @returns {Plan|null} */
 export function claimPlan({store, lenses, lens}, origin, future) {
   /** @type {import('../../core/wire.js').ScriptStep[]} */ const script = store.room.config.script ?? [];

@@ -54,7 +54,7 @@ export class Experiment {
     this.timers = own.filter(e => e.kind === 'timeout' && !before.nodes[e.node]?.client);
     const open = earlier?.asked?.isOver ? undefined : earlier?.asked;
     // With two protocols side by side, a trap (such as a crash at the next write) that is set for the other protocol's
-    // request also interrupts this one's.
+    // request also counts as a fault of this protocol's open request.
     const isTrapShared = open && direct.some(e => e.kind === 'request' && !this.concerns(e));
     const isFault = (/** @type {TraceEvent} */ {kind}) => FAULTS.has(kind) || (isTrapShared && kind === 'trap');
     const faults = [...direct.filter(isFault), ...own.filter(e => mishapOf(e, before))];

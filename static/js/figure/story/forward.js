@@ -1,18 +1,21 @@
-/** The one forward button of a room: an experiment at rest, *Next* in a story, *Go on* while time stands, and at a story's end
- * what follows from it. */
+/** A room's single forward button. It suggests an experiment when nothing is playing, reads *Next* during a story and *Go on*
+ * while time is stopped, and offers a follow-up at a story's end. */
 
 import {labelButton} from '../../core/button-label.js';
 import {button, hide, set} from '../../core/dom.js';
 
 /** @import {Ctx} from '../../types.js' */
 /** @typedef {{key: string, params?: Record<string, any>}} Words */
-/** The button's `words` are given, or else looked up by `key`. Without `run`, a press runs the action.
+/** What the button says and does. Its label is `words`, or else the translation of `key`. A press calls `run`, or else runs
+ * `action`.
  * @typedef {Partial<Words> & {action: string, isMain: boolean, words?: string, run?: (clicks: number) => unknown}} Offer */
-/** What the row of controls adds. @typedef {{atRest?: Offer, followUp?: Offer}} RowOffers */
+/** What the button offers when it is in the row of controls: `atRest` when there is no story, and `followUp` after a story.
+ * @typedef {{atRest?: Offer, followUp?: Offer}} RowOffers */
 
-/** A press this soon after the button has changed its meaning was meant for the old one. */
+/** Presses are ignored for this long after the button's action changes, because they were meant for the previous action. */
 export const SETTLING_MS = 500;
-/** What comes after a story replaces its result on screen, so a run of quick presses on *Next* must not reach it. */
+/** After a press on *Next*, presses are ignored for this long if the button now starts something new. Otherwise quick clicking
+ * through a story would replace its result before it is read. */
 const QUICK_PRESS_MS = 900;
 const NEXT = 'story.go';
 
@@ -36,8 +39,8 @@ export function forwardOf({resume, hasStory, isAtEnd, isOver, otherEnding, row})
   return next;
 }
 
-/** On these controls, the arrow keys move by sentences also where they otherwise move by events.
- * @param {HTMLElement} el @param {Ctx} ctx */
+/** Makes the left and right arrow keys step through the story's sentences while the focus is inside `el`, even on pages where
+ * they otherwise step through events. @param {HTMLElement} el @param {Ctx} ctx */
 export function moveByArrows(el, ctx) {
   el.addEventListener('keydown', e => {
     const action = {ArrowLeft: 'story.back', ArrowRight: NEXT}[e.key];
@@ -53,7 +56,8 @@ export class Forward {
   constructor(ctx) {
     this.ctx = ctx;
     /** @type {Offer|undefined} */ this.offer = undefined;
-    /** The wall times until which the button ignores presses, and until which a press belongs to a run of presses on *Next*. */
+    /** Wall times: the button ignores all presses until `settlesAt`, and presses that would start something new until
+     * `quickUntil`. */
     this.settlesAt = this.quickUntil = 0;
     this.root = button('button forward-button', e => this.press(e?.detail), [], {hidden: true});
   }

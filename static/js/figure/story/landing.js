@@ -13,17 +13,16 @@ import {isOfWave} from './waves.js';
 /** @import {Event as TraceEvent, Message} from '../../types.js' */
 /** @import {Lenses} from '../lenses.js' */
 /** @import {Beat, Segment} from './types.js' */
-/** The virtual time from `start` to `end` in which a wave of messages flies, and the speed at which that time is played.
+/** The virtual time from `start` to `end` in which a group of messages is in flight, and the speed at which it is played.
  * @typedef {{start: number, end: number, speed: number}} Flight */
 
-/** The wall time that a wave's flight takes on screen: for plain messages, for replies, and for messages that carry an
- * entry. */
+/** The wall time that a flight takes on screen: for plain messages, for replies, and for messages that carry a log entry. */
 const FLIGHT_MS = {message: 900, reply: 700, entry: 1400};
 /** The kinds of events that are not caused by a message's arrival. */
 const OWN_CAUSES = new Set(['command', 'request', 'order', 'crash', 'restart', 'pause', 'resume', 'network', 'say']);
 
-/** Looks up the messages and events of a stretch of the trace. The stretch may be a look-ahead, whose events the store
- * does not have yet. */
+/** Looks up the messages and events of a part of the trace. That part may have been simulated ahead of the room, so that the
+ * store does not have its events yet. */
 export class Traffic {
   /** @param {Pick<import('./run.js').Stretch, 'before'|'events'>} stretch @param {Pick<import('../../types.js').Ctx, 'store'|'lenses'>} ctx */
   constructor({before, events}, {store, lenses}) {
@@ -39,13 +38,15 @@ export class Traffic {
     return this.bySeq.get(seq) ?? this.store.event(seq);
   }
 
-  /** Returns all messages of the wave that a message belongs to. @param {number} id of the message */
+  /** Returns a message together with the others of its wave, such as the rest of the same broadcast (see waves.js).
+   * @param {number} id of the message */
   waveOf(id) {
     const member = this.messages.find(m => m.id === id);
     return member ? this.messages.filter(m => isOfWave(m, member, this.lenses.of(member.service), this)) : [];
   }
 
-  /** Returns the messages that a beat's sentences are about, each with the rest of its wave. @param {Beat} beat */
+  /** Returns the messages that a story step's sentences describe, each with the rest of its wave (see waves.js).
+   * @param {Beat} beat */
   toldIn({narrations = {}}) {
     return Object.values(narrations).flatMap(({message}) => this.waveOf(message));
   }
@@ -80,9 +81,9 @@ function flightMs([m], lenses) {
   return entries?.length || txns?.length || txn?.command || value || command ? FLIGHT_MS.entry : FLIGHT_MS.message;
 }
 
-/** Returns the latest virtual time at which a beat may rest. It may run past the start of the next sentence only while
- * nothing happens except the arrival of its own messages. A beat about a fault may not, because its sentence describes the
- * cluster just after the fault.
+/** Returns the latest virtual time at which a story's step (a beat) may pause. The step may run past the start of the next
+ * sentence only while nothing happens except the arrival of its own messages. A step about a fault may not, because its
+ * sentence describes the cluster just after the fault.
  * @param {Beat[]} beats this one and those after it @param {Message[]} wave @param {Traffic} traffic */
 function latestRest([beat, next, following], wave, traffic) {
   const replacedAt = beginningOf(next, beat);
@@ -95,8 +96,8 @@ function latestRest([beat, next, following], wave, traffic) {
   return Math.min(foreign - 1, latestStart(next, following, traffic));
 }
 
-/** Returns the latest virtual time that the picture may already show when this beat begins. At that time the beat's
- * messages must still be in flight, and its sentence must still be true.
+/** Returns the latest virtual time that the picture may already show when this step of the story begins. At that time the
+ * step's messages must still be in flight, and its sentence must still be true.
  * @param {Beat} beat @param {Beat|undefined} next @param {Traffic} traffic */
 function latestStart(beat, next, traffic) {
   const end = endOf(beat);
@@ -107,14 +108,14 @@ function latestStart(beat, next, traffic) {
 /** @param {Beat} beat */
 const isOfFault = ({narrations = {}}) => Object.values(narrations).some(({phase}) => phase === 'beat.phase.fault');
 
-/** Returns the virtual time at which a beat's first new sentence begins. With two stages side by side, one of them may keep
- * its sentence from the beat `before`. @param {Beat} beat @param {Beat} before */
+/** Returns the virtual time at which a story step's first new sentence begins. With two protocols side by side, one of them may
+ * keep its sentence from the previous step, `before`. @param {Beat} beat @param {Beat} before */
 function beginningOf({narrations = {}}, before) {
   const fresh = Object.entries(narrations).filter(([service, it]) => it !== before.narrations?.[service]);
   return Math.min(...fresh.map(([, {from}]) => from));
 }
 
-/** Returns the segments with the flight's span of time set to the flight's speed.
+/** Returns the playback segments, changed so that the time from the flight's `start` to its `end` plays at its `speed`.
  * @param {Segment[]} segments @param {number} from where they begin
  * @param {Flight} flight @returns {Segment[]} */
 function withFlight(segments, from, {start, end, speed}) {

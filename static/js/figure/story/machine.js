@@ -45,8 +45,8 @@ export const MIN_REST_MS = 450;
 /** The same after a beat that has no sentence to read. */
 const SILENT_REST_MS = 100;
 
-/** Next resumes this much virtual time after a stop. That skips the very slow segment in which a beat rests on a
- * client's answer (`MIDWAY_US` in timing.js). */
+/** After a stop, *Next* resumes this much virtual time later. That skips the very slow segment which shows a client's answer in
+ * flight (`MIDWAY_US` in timing.js). */
 const PAST_STOP_US = 2;
 
 /** @type {State} */
@@ -62,20 +62,20 @@ export const lengthMs = (beat, {appearsMs, readMs}, enteredMs = 0) =>
     Math.max(appearsMs, enteredMs) + readMs,
   );
 
-/** Returns the wall time from a beat's start to `parksAt`, where its messages are shown in flight. Without `parksAt`, it is
- * the time until the beat stops moving. @param {Beat} beat */
+/** Returns the wall time from the start of a story's step to `parksAt`, where its messages are shown in flight. Without
+ * `parksAt`, returns the duration of the step's animation. @param {Beat} beat */
 const parkMs = beat => msUntil(beat, beat.parksAt ?? Infinity);
 
-/** Returns the elapsed wall time at which a beat stands still when the user steps through a story. It is always above 0,
- * because 0 means that the beat has not begun. @param {Beat} beat */
+/** Returns the elapsed wall time at which a step's animation pauses when the user steps through a story. It is always above 0,
+ * because 0 means that the step has not begun. @param {Beat} beat */
 export const restMs = beat =>
   beat.parksAt === undefined ? movementMs(beat) + 1 : Math.max(Number.MIN_VALUE, parkMs(beat));
 
 /** @param {State} state */
 export const isLast = ({beats, index}) => index === beats.length - 1;
 
-/** Whether the current beat has reached `parksAt`, or the end of its movement if it has no `parksAt`.
- * @param {State} state */
+/** Whether the story's current step has played up to `parksAt`, where its messages are shown in flight, or to the end of its
+ * animation if it has no `parksAt`. @param {State} state */
 export const hasMoved = ({beats, index, elapsedMs}) => beats.length > 0 && elapsedMs >= parkMs(beats[index]);
 
 /** @param {State} state */
@@ -137,21 +137,22 @@ function onTick(state, {ms, pace, reading, knownUs = Infinity}) {
   return beat.waits ? [{...later, name: 'waiting'}, []] : onNext(later);
 }
 
-/** Returns the stops that lie within a beat's movement. A beat that has been cut short can have others, from which Next
- * could not move on. @param {Beat} beat */
+/** Returns the pause points (`stops`) that lie within a step's animation. A step that was cut short can have stops outside it,
+ * and *Next* would get stuck at those. @param {Beat} beat */
 const stopsIn = beat => (beat.stops ?? []).filter(({from}) => beat.start <= from && from < endOf(beat));
 
-/** Returns the elapsed wall times within a beat at which the player waits at the pace *Step*. @param {Beat} beat */
+/** Returns the elapsed wall times within a story's step at which the player waits for *Next* in the mode *Step*.
+ * @param {Beat} beat */
 const stopsMs = beat => [
   ...stopsIn(beat).map(({from}) => msUntil(beat, from)),
   ...(beat.parksAt === undefined ? [] : [restMs(beat)]),
 ];
 
-/** Returns the stop at which the player is standing, if there is one. @param {State} state */
+/** Returns the pause point (one of the step's `stops`) at which the player is now, or undefined. @param {State} state */
 export const stopOf = ({beats, index, elapsedMs}) =>
   stopsIn(beats[index]).find(({from}) => msUntil(beats[index], from) === elapsedMs);
 
-/** Whether the current beat has played past `parksAt`, the moment at which its messages are shown in flight.
+/** Whether the story's current step has played past `parksAt`, the moment at which its messages are shown in flight.
  * @param {State} state */
 export const hasPassedPark = ({beats, index, elapsedMs}) =>
   beats[index]?.parksAt !== undefined && elapsedMs > restMs(beats[index]);

@@ -5,7 +5,7 @@
 /** The virtual time at which a beat rests. @param {Beat} beat */
 export const endOf = ({start, segments}) => segments.at(-1)?.[0] ?? start;
 
-/** Returns a copy of a beat that has no stops and ends at `parksAt`, while its messages are still in flight.
+/** Returns a copy of a story's step that has no pause points and ends at `parksAt`, while its messages are still in flight.
  * @template {Beat} T @param {T} beat @returns {T} */
 export function untilParked(beat) {
   const {segments, parksAt = Infinity} = beat;

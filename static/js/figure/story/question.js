@@ -61,8 +61,8 @@ export function questionOfMarks(view, marks) {
   return asked(clauses.length ? joined('and', clauses) : undefined);
 }
 
-/** Returns the “What if…?” question for the latest actions, or null if they ask none. It names the protocols if the actions
- * concern several. If earlier actions are left out for brevity, it names the write at stake.
+/** Returns the “What if…?” question that describes the user's latest actions, or null if there is none. It names the protocols
+ * if the actions concern several. If earlier actions are left out for brevity, it names the write that might be lost.
  * @param {Pick<Ctx, 'store'> & Partial<Pick<Ctx, 'lenses'>>} ctx @param {LoggedAction[]} actions
  * @param {LoggedAction|null} [pose] faults that the user has arranged but not yet run */
 export function questionOf({store, lenses}, actions, pose) {

@@ -412,8 +412,8 @@ export class RoomPlayer extends StagePlayer {
     } else if (type === 'back' && !this.isPreparing) this.goBackAlone();
   }
 
-  /** Goes back to the moment at which the current sentence's messages are in flight. A room that follows this page is
-   * already past that moment, so this counts as going back. */
+  /** Goes back to the moment at which the current sentence's messages are in flight. If this page drives the room's playback,
+   * the room is already past that moment, so `hasGoneBack` is set. */
   park() {
     this.hasGoneBack ||= this.session.name === 'leading';
     super.park();

@@ -1,6 +1,5 @@
-/** A story's progress bar (its trail), for rooms that have no row of controls, such as a class's projector or a
- * challenge with its own moves. It stands under the caption, with the name of the current phase and the forward button.
- * Its buttons run the room's actions. */
+/** A story's progress bar (its trail), for rooms that have no row of controls, such as a class's projector or a challenge with
+ * its own buttons. It is shown under the caption, with the name of the current phase and the forward button. */
 
 import {h, hide, text} from '../../core/dom.js';
 import {Forward, moveByArrows} from './forward.js';
@@ -12,8 +11,8 @@ import {ACTIONS, Trail} from './trail.js';
  * @param {Ctx} ctx */
 const hasStory = ({playhead, hands}) => Boolean(playhead.player?.isOnThisTab || hands?.actionBehind);
 
-/** Whether the trail is shown. While the next story is being prepared, it stays as it was, so that the keyboard's focus is
- * not lost. @param {Ctx} ctx @param {boolean} wasShown */
+/** Whether the story's progress bar is shown. While the next story is being prepared, the answer stays as it was, so that the
+ * keyboard focus is not lost. @param {Ctx} ctx @param {boolean} wasShown */
 export function showsTrail(ctx, wasShown) {
   const {player, roomPlayer, telling, following} = ctx.playhead;
   const isComing = roomPlayer?.isPreparing || telling || (roomPlayer && roomPlayer.holder !== 'nobody');

@@ -192,15 +192,16 @@ async function upcoming(player, _, isWanted) {
   return {outcome: 'leading', plan: joined, future, index: earlier.beats.length};
 }
 
-/** Returns the plan for a claim of *Show me…*. Returns null if the room is not a claim's, or if the story begins later than
- * the room or with a user's action. @param {Ctx} ctx @param {Origin} origin @param {Future} future */
+/** Returns the story's plan for a scripted demonstration (a claim of *Show me…*). Returns null if the room runs no such script,
+ * or if the story does not begin at the room's start or begins with a user's action.
+ * @param {Ctx} ctx @param {Origin} origin @param {Future} future */
 async function planOfClaim(ctx, origin, future) {
   if (!isClaim(ctx.store) || origin.since || origin.actions.length) return null;
   return (await import('./claim.js')).claimPlan(ctx, origin, future);
 }
 
-/** Returns a claim's story, positioned at the room's current time. It is used when the page opens, and after Undo of the
- * action that interrupted the claim. @param {Ctx} ctx @returns {Promise<Answer>} */
+/** Returns the story of a scripted demonstration (a claim), positioned at the room's current time. It is used when the page
+ * opens, and after Undo of the action that interrupted the script. @param {Ctx} ctx @returns {Promise<Answer>} */
 async function restOfClaim(ctx) {
   const {store, showing} = ctx;
   const [future] = await Promise.all([

@@ -13,7 +13,7 @@ import {Player} from './player.js';
 
 /** Even a short sentence stays this long, because the reader also has to take in what it changes in the picture. */
 const SHORTEST_READ_MS = 2700;
-/** At most this share of a sentence's reading time passes while the next beat moves. */
+/** At most this fraction of a sentence's reading time may overlap with the animation of the story's next step. */
 const MAX_READ_IN_MOTION = 0.4;
 
 export class StagePlayer extends Player {
@@ -66,7 +66,7 @@ export class StagePlayer extends Player {
     return this.beat ? timeAt(this.beat, this.state.elapsedMs) : 0;
   }
 
-  /** The virtual time at which the picture will stand still next. */
+  /** The virtual time at which the animation will next pause. */
   get restsAt() {
     const {beat, state, time} = this;
     if (!beat) return undefined;
@@ -111,8 +111,8 @@ export class StagePlayer extends Player {
     return undefined;
   }
 
-  /** Returns when a beat's sentence appears, and how long the beat waits for it to be read. That is less than the whole
-   * reading time, because the sentence stays on screen while the next beat begins to move.
+  /** Returns when a step's sentence appears, and how long the player waits for it to be read. The wait is less than the whole
+   * reading time, because the sentence stays on screen while the next step begins to play.
    * @param {number} index @returns {Reading} */
   readingOf(index) {
     const {appearsMs, readMs} = this.wholeReadingOf(index);

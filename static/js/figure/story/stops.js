@@ -1,5 +1,5 @@
-/** Adds a stop for each wave of messages that no sentence describes. At the pace *Step*, the player waits there, so that
- * the user can click those messages. */
+/** Adds a pause point (a stop) for each group of messages that no sentence describes. In the mode *Step*, the player waits
+ * there, so that the user can click those messages. */
 
 import {endedBy} from '../../core/events.js';
 import {flying} from '../../lenses/stories/cues.js';
@@ -25,8 +25,8 @@ export function withStops(beats, traffic, answers) {
     /** @type {Narration[]} */ const stops = [];
     const passed = new Set();
     const [own] = Object.values(beat.narrations ?? {});
-    // Add no stop once a sentence about messages has begun. It also covers what leads up to them, such as a client's new
-    // session.
+    // Add no pause point after a sentence about messages has begun. That sentence also covers what leads up to them,
+    // such as a client's new session.
     const latest = own?.message && beat !== beats.at(-1) ? Math.min(own.from, standsAt(beat)) : standsAt(beat);
     for (const m of untold.filter(({sent, arrives}) => arrives > beat.start && sent < standsAt(beat))) {
       if (passed.has(m.type)) continue; // one stop for each type of message is enough in a beat

@@ -75,8 +75,8 @@ export function beatsOf(tracks, began, flights, speed) {
   }
 }
 
-/** Extends the last beat, with its sentence still shown, until the cluster has settled. Messages sent meanwhile, such as a
- * new leader's first entry, are slowed down to be visible, unless the beat would then exceed `MAX_SEGMENTS`.
+/** Extends the story's last step, with its sentence still shown, until the cluster has settled. Messages sent meanwhile, such
+ * as a new leader's first entry, are slowed down to be visible, unless the step would then exceed `MAX_SEGMENTS`.
  * @param {Beat[]} beats @param {number} settled @param {number} speed the room's usual one @param {Span[]} [flights] @returns {Beat[]} */
 export function untilSettled(beats, settled, speed, flights = []) {
   const last = beats.at(-1);
