@@ -7,7 +7,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import PHONE, OpenPage
 from tests.browser.moves import to_screen
-from tests.browser.pages import at_rest
+from tests.browser.pages import at_rest, text_of
 from tests.browser.test_lessons import lesson, to_the_end
 from tests.limits import report_over
 
@@ -104,18 +104,9 @@ def test_only_the_leader_has_a_lease(open_page: OpenPage) -> None:
     expect(page.locator("#stage .label-note", has_text="has a lease")).to_have_count(1)
 
 
-@pytest.mark.parametrize(
-    ("step", "part", "kept", "dropped"),
-    [
-        ("kafka-acks#quorum", "#stage .board", "delays the commit", "flushed"),
-    ],
-)
-def test_a_step_has_words_only_for_what_it_speaks_of(
-    open_page: OpenPage, step: str, part: str, kept: str, dropped: str
-) -> None:
-    shown = lesson(open_page, f"/lessons/{step}", size=TALL_LAPTOP).locator(part).first
-    expect(shown).to_contain_text(kept)
-    expect(shown).not_to_contain_text(dropped)
+def test_kafkas_board_marks_the_replica_that_delays_a_commit(open_page: OpenPage) -> None:
+    page = lesson(open_page, "/lessons/kafka-acks#quorum", size=TALL_LAPTOP)
+    expect(page.locator("#stage .board").first).to_contain_text(text_of("board.kafka.awaited"))
 
 
 def test_a_silent_client_that_is_named_shows_its_earlier_lines(open_page: OpenPage) -> None:
@@ -157,7 +148,7 @@ def test_a_map_has_its_codes_while_it_is_used(open_page: OpenPage) -> None:
 
 def test_an_abort_is_not_answered_with_done(open_page: OpenPage) -> None:
     page = open_page("/lessons/two-crashes/text")
-    page.locator("#returns").scroll_into_view_if_needed()
+    page.locator("#returns summary").first.click()
     still = page.locator("#returns .ring-picture").last
     expect(still).to_contain_text("aborted")
     expect(still).not_to_contain_text("done")

@@ -146,7 +146,7 @@ def test_in_a_class_a_button_waits_for_its_condition(open_page: OpenPage, served
     ada.get_by_role("button", name="Bob buys at n3").click()
     expect(ada.get_by_text("isn’t possible at this moment").first).to_be_visible()
     ada.get_by_role("button", name="Anna buys").click()
-    expect(ada.locator(".link.cut, .cut").first).to_be_attached()
+    expect(ada.locator(".cut-link").first).to_be_attached()
 
 
 @pytest.mark.slow

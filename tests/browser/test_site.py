@@ -42,7 +42,7 @@ from tests.browser.levels import press_move
 from tests.browser.moves import play
 from tests.browser.pages import in_header, share, skip_to_result
 from tests.browser.shop import make, rest
-from tests.browser.test_released_experiments import go_on_from_the_marks
+from tests.browser.test_released_experiments import go_on_from_the_marks, read_until
 from tests.released.stored import HERE
 from tests.serving import PlainServer
 from tests.visitors.claims import sentences_of
@@ -322,10 +322,11 @@ def test_the_program_takes_over_runs_as_on_a_server_and_comes_back_without_a_net
     crash(page, "n2")
     crashed = page.locator(".node.crashed")
     expect(crashed).to_have_count(1, timeout=START_MS)
+    page.wait_for_function(HAS_STATUSES, arg={"n2": "crashed"}, timeout=START_MS)
+    assert not archives_after_snapshot(host)
 
     journals = json.loads(json.dumps({service: journal(service) for service in PROTOCOLS}))
     assert page.evaluate(TRACES, journals) == {name: trace(told) for name, told in journals.items()}
-    assert not archives_after_snapshot(host)
 
     until(page, KEPT)
     host.go()
@@ -631,7 +632,8 @@ def test_an_experiments_link_waits_at_its_marks_also_after_a_reload_and_is_share
         expect(page.locator(".what-if q")).to_have_text(
             samples["posed"]["experiment"]["title"], timeout=START_MS
         )
-        expect(page.locator(".plan")).to_have_count(1)
+        page.locator(".forward-button.awaited").wait_for()  # a reload shows the marks before the story begins
+        read_until(page, "document.querySelector('.plan')")
         assert page.url.endswith(fragment)
         if not is_last:
             page.reload()

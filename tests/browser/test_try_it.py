@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.pages import large_button
+from tests.browser.pages import large_button, text_of
 from tests.browser.sizes import PHONE
 from tests.browser.test_lessons import lesson
 
@@ -28,6 +28,7 @@ def test_the_shell_skips_to_its_answer(open_page):
     page.on("websocket", lambda socket: socket.on("framesent", lambda text: sent.append(text)))
     page.locator(".l-leave").click()
     page.wait_for_selector("body.ready .la-back")
+    page.get_by_role("button", name=text_of("stage.tab.shell"), exact=True).click()
     page.locator(".z-line input").fill("create -e /e 1")
     page.keyboard.press("Enter")
     expect(page.locator(".z-screen")).to_contain_text("Created /e")

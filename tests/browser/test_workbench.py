@@ -193,7 +193,7 @@ def test_what_is_sent_to_others_runs_when_they_want_it(workbench: Workbench, ope
         other = open_page(page.url.removeprefix(workbench.address))
     state, clock = other.locator(".bench-state"), other.locator(".clock")
     expect(state).to_have_class("bench-state waiting")
-    expect(other.locator(".bench-editor")).to_contain_text('print("mine")')
+    expect(other.locator(".bench-editor .cm-content")).to_contain_text('print("mine")')
     expect(clock).not_to_have_text(clock.inner_text())  # the recorded run goes on
     assert not other.workers, "nothing runs before somebody wants it"
     other.locator("[data-bench=run]").click()
@@ -261,15 +261,15 @@ def test_a_later_visit_finds_what_was_written_and_begins_with_the_python_that_wa
         state = page.locator(".bench-state")
         expect(state).not_to_have_class(re.compile("starting"), timeout=START_MS)
         assert state.get_attribute("class") == "bench-state running", state.inner_text()
-        expect(page.locator(".bench-editor")).to_contain_text("Span(20_000)")
+        expect(page.locator(".bench-editor .cm-content")).to_contain_text("Span(20_000)")
         assert not [text for text in said if "A new start" in text]
 
         page.locator("[data-bench=start]").select_option("ring")
-        expect(page.locator(".bench-editor")).to_contain_text("Span(40_000)")
+        expect(page.locator(".bench-editor .cm-content")).to_contain_text("Span(40_000)")
         with page.expect_popup() as opened:  # it has all that the tab has, as a page that is reloaded
             page.evaluate("open('/healthz')")
         without_python(opened.value, page.url)
-        expect(opened.value.locator(".bench-editor")).to_contain_text("Span(40_000)")
+        expect(opened.value.locator(".bench-editor .cm-content")).to_contain_text("Span(40_000)")
         opened.value.close()
 
 
