@@ -13,7 +13,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.browser.conftest import PATIENCE_MS, PHONE, WIDE, OpenPage, complains
-from tests.browser.pages import at_rest, from_menu
+from tests.browser.pages import at_rest, from_menu, text_of
 from tests.browser.sizes import LAPTOP
 from tests.serving import Served
 
@@ -298,10 +298,9 @@ def test_a_lab_tells_what_is_wrong_and_remembers_what_is_solved(workbench: Workb
         check.click()
         expect(said).to_contain_text("n3 was asked for its first promise")
         assert page.locator(".bench-editor").evaluate("it => it.clientHeight") > 160, "eight lines of code"
+        page.set_viewport_size({"width": PHONE[0], "height": PHONE[1]})
+        expect(page.locator("#bench-sides")).to_contain_text(text_of("workbench.side.broken"))
         page.set_viewport_size({"width": WIDE[0], "height": WIDE[1]})
-        expect(page.locator("#bench-sides")).to_have_text(
-            re.compile("See what broke it")
-        )  # as a phone has it
         change(page, "# Your turn.", f"{PROMISE.strip()}\n        else:\n            {LOOP}\n        #")
         expect(note).to_have_count(0)
         expect(page.locator(".node[data-node=n3]")).to_have_accessible_name(re.compile(r"\D1"))  # it promises
