@@ -59,14 +59,18 @@ function shelfBeside({x, y, side}, r, height, {disc, shelfWidth, gap, roleType})
 }
 
 /** Places a server's cells (its shelf) under its disc, as on a phone. The role label goes above the disc and any crown, or
- * under the cells in a crowded ring.
+ * under the cells in a crowded ring. At the bottom of the ring it goes left of the disc, because above the disc it would seem
+ * to belong to the neighbour's coins.
  * @param {{x: number, y: number}} disc @param {number} r @param {number} height of the shelf @param {Sizes} sizes
- * @param {'over'|'overCrown'|'under'} rolePlace */
+ * @param {'over'|'overCrown'|'under'|'left'} rolePlace */
 function shelfBelow({x, y}, r, height, {disc, shelfWidth, gap, roleType}, rolePlace) {
   const shelf = boxAround({x, y: y + r + 0.44 * disc + height / 2}, shelfWidth, height);
   const card = grown(shelf, gap);
+  const room = shelfWidth + 2 * gap;
+  if (rolePlace === 'left')
+    return {shelf, card, role: /** @type {const} */ ({x: x - 1.45 * r, y, anchor: 'end', room}), isShelfBelow: true};
   const heights = {over: y - r - 0.76 * disc, overCrown: y - r - 1.5 * disc, under: card.bottom + 0.75 * roleType};
-  /** @type {Seat['role']} */ const role = {x, y: heights[rolePlace], anchor: 'middle', room: shelfWidth + 2 * gap};
+  /** @type {Seat['role']} */ const role = {x, y: heights[rolePlace], anchor: 'middle', room};
   return {shelf, card, role, isShelfBelow: true};
 }
 
@@ -79,10 +83,11 @@ export function ringSeat(server, place, {servers, shelves}, geometry) {
   const r = sizes.disc * (isCrowded ? SMALL_DISC : 1);
   const height = sizes.cellHeight + (shelves.hasLabels ? labelHeight(sizes) : 0);
   const isHemmedIn = isCrowded && disc.y > hub.y && disc.y < hub.y + radii.y / 2;
+  const isLowest = !isCrowded && Math.abs(disc.x - hub.x) < 1;
   const overDisc = server.shelf.hasCrown ? 'overCrown' : 'over';
   const parts =
     name === 'phone' && disc.side
-      ? shelfBelow(disc, r, height, sizes, isHemmedIn ? 'under' : overDisc)
+      ? shelfBelow(disc, r, height, sizes, isHemmedIn ? 'under' : isLowest ? 'left' : overDisc)
       : shelfBeside(disc, r, height, sizes);
   const indent = shelves.hasEarlier ? ellipsisWidth(sizes) : 0;
   const cells = placeCells(server.shelf.cells, parts.shelf, indent, sizes);
