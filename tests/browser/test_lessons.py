@@ -268,7 +268,7 @@ def test_a_challenge_with_moves_has_no_menus_and_leads_on_along_the_path(open_pa
     page.locator(".l-challenge .l-button").click()
     play(page)
     expect(page.locator(".node .spare")).to_have_count(2)
-    page.locator('[data-node="anna"]').click()
+    page.locator('[data-node="bob"]').click()
     expect(page.locator(".notice.shown")).to_contain_text("You can click")
     page.get_by_role("button", name="A hint").click()
     page.get_by_role("button", name="Another hint").click()

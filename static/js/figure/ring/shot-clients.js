@@ -57,13 +57,15 @@ function exchangeOf({i18n, view, requests}, id) {
 
 /** Returns the clients to draw, at most two, preferring those that the story is about. They stay in the cluster's order, so
  * that they keep their positions. @param {Scene} scene */
-function chosenClients({requests, position: {subject, told}, view}) {
+function chosenClients({requests, position: {subject, told}, view, i18n}) {
   const all = Object.keys(requests);
   const ofStory = told.flatMap(({narration}) => [narration.client ?? [], narration.subject].flat()).reverse();
   const waiting = all.filter(id => requests[id]?.outcome === 'waiting');
   const others = all.filter(id => requests[id] || view.nodes[id].status !== 'up');
   const ranked = [...new Set([...subject, ...ofStory, ...waiting, ...others])].filter(id => all.includes(id));
-  return ranked.length ? all.filter(id => ranked.slice(0, MOST_CLIENTS).includes(id)) : all.slice(0, 1);
+  if (ranked.length) return all.filter(id => ranked.slice(0, MOST_CLIENTS).includes(id));
+  // One idle client is enough, unless they have names such as Anna and Bob, which a challenge's task may use.
+  return all.filter((id, i) => i === 0 || (i < MOST_CLIENTS && clientName(id, i18n) !== id));
 }
 
 /** @param {Scene} scene @returns {Client[]} */
