@@ -61,11 +61,12 @@ function stressOf({stress = {}, predict, after}, beat, words, isAsked) {
 /** @param {Said['en']} words @returns {import('./stage/direction.js').Objects} */
 const namedIn = words => words.flatMap(part => (typeof part === 'string' ? [] : [[part[1], part[2]]]));
 
-/** Returns, for each sentence of a lesson's step, the parts of the board that it points at. In a live class, questions are
- * plain text and point at nothing themselves. @param {Step & {predict?: any}} step */
+/** Returns one list for each sentence of a lesson's step: the parts of the board in its `focus`, and those that its text points
+ * at. @param {Step & {predict?: any}} step */
 function pointersOf(step) {
   const {beats = [], after, predict} = step;
   const last = beats.at(-1) ?? step;
+  // In a live class, a question is a plain string without pointers, so only `focus` counts.
   /** @type {(passage: Passage, said?: Said) => string[]} */
   const partsOf = ({focus = []}, said) =>
     namesOf([...focus, ...namedIn(Array.isArray(said?.en) ? said.en : [])], 'board');

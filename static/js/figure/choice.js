@@ -38,9 +38,10 @@ export function choosePicture({hasShelves, hasLogs, servers, clients = [], point
   return (wantsLines ?? needsLines) ? 'lined' : 'ring';
 }
 
-/** Returns what the sentences of the page's lesson step or scenario point at, or undefined for a generated story. In a room,
- * the scenario's pointers are still returned after the user has acted, so that the picture does not change. In a live class,
- * an action leaves the scenario and starts a generated story. @param {Ctx} ctx @returns {Occasion['pointers']} */
+/** Returns the pointers of this page's lesson step or scenario: for each sentence, the things that it points at. Returns
+ * undefined for a generated story, and an empty list if the page needs the lined-up picture. A room keeps its scenario's
+ * pointers after the user acts, so that it does not switch to another kind of picture. A live class drops them, because an
+ * action there starts a generated story. @param {Ctx} ctx @returns {Occasion['pointers']} */
 function pointersOn({direction, store, narrator, showing, layers}) {
   if (layers?.neededPicture === 'lined') return [];
   if (direction?.pointers) return direction.pointers;

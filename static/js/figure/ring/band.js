@@ -12,7 +12,8 @@ const MARGIN = 1.52;
 /** The angles, in radians, by which the band's edge may bend inwards to avoid a server. They are tried in this order. */
 const BENDS = shares(26).map(share => 0.12 + 1.3 * share);
 
-/** Returns points on the outline of a server that is not in the majority. The band must leave them outside.
+/** Returns the points that the band must leave outside, for a server that is not in the majority: a circle of `MARGIN` radii
+ * around its disc, and the four corners of its card.
  * @param {Seat} seat @returns {Point[]} */
 function cornersOf(seat) {
   const {left, top, right, bottom} = seat.card;

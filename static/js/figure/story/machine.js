@@ -45,8 +45,8 @@ export const MIN_REST_MS = 450;
 /** The same after a beat that has no sentence to read. */
 const SILENT_REST_MS = 100;
 
-/** After a stop, *Next* resumes this much virtual time later. That skips the very slow segment which shows a client's answer in
- * flight (`MIDWAY_US` in timing.js). */
+/** At the pace *Step*, playback can wait midway through a sentence to show a client's answer in flight. *Next* then jumps ahead
+ * by this much virtual time, past the near-standstill that shows the answer (`MIDWAY_US` in timing.js). */
 const PAST_STOP_US = 2;
 
 /** @type {State} */

@@ -21,8 +21,8 @@ export function moneyOf(tx) {
   };
 }
 
-/** Returns both `accounts`, the transfer that is still `open` between them, and the amount that is `missing` from both.
- * That amount is negative if money is in both accounts at once.
+/** Returns both `accounts`, the transfer that is still in doubt (`open`), and how much money is `missing` from their total.
+ * A difference that the open transfer explains is not counted. `missing` is negative if money has been created.
  * @param {Transaction} tx @param {(id: string) => Fields} stateOf */
 export function booksOf(tx, stateOf) {
   const {moment, participants} = tx;
