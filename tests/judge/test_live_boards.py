@@ -146,7 +146,6 @@ def test_a_stale_read_names_the_w_of_its_write_and_each_copy_its_version(browser
     play(visitor, 20, verb="read", node="n3", key="x")
     board = board_in(browser)
     assert board["columns"][1]["title"] == "W = 3"
-    assert "W = 2" in board["advice"]["text"]
     assert "W = 2" in board["remark"]["sub"]
 
 

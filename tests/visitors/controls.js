@@ -1,5 +1,6 @@
 /** What a person can press in a room besides the invitations, and what the stage shows of it. */
 
+import {pictureIn} from '../../static/js/figure/choice.js';
 import {layout} from '../../static/js/figure/stage/layout.js';
 import {clientModel, nodeModel} from '../../static/js/figure/stage/model.js';
 import {linkMenu, messageMenu, nodeMenu} from '../../static/js/room/views/menu-contents.js';
@@ -58,7 +59,7 @@ export function look(ctx) {
     isClient(id) ? clientModel(ctx, view, id, time) : nodeModel(ctx, view, id, time, box, []),
   );
   const {messages, network} = view;
-  const stage = [figures, Object.values(messages).map(({id, held, arrives}) => [id, held, arrives]), network];
+  const stage = [pictureIn(ctx, view), figures, Object.values(messages).map(({id, held, arrives}) => [id, held, arrives]), network];
   const bar = [speed, playing, playhead.following, playhead.wantsPace, story.events, story.speed, story.background, story.asksFirst, store.branch];
   return {seen: JSON.stringify([stage, bar, selection.get(), [...layers], opened]), moment: [time, seq]};
 }

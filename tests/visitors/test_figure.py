@@ -84,14 +84,12 @@ def test_a_slow_replica_misses_every_write(browser: Browser, node: str) -> None:
 
 def test_replicas_that_run_apart_are_shown_to_be_too_few(browser: Browser) -> None:
     visitor = arrive(browser, "quorum")
-    assert "lower R" in browser.draw(ask="figure")["board"]["advice"]["text"]
     visitor.look(control=("node.crash", "n2"))
     visitor.look_for(12)
     end = press(visitor, "Cut the network")
     assert "reach at most 1 of bill’s 3 replicas" in end.caption
     slots = end.conclusion[0]["slots"]
     assert (len(slots["names"]), slots["need"]) == (1, 2)
-    assert "advice" not in browser.draw(ask="figure")["board"]
 
 
 def test_the_board_stays_with_the_ballot_that_wins_a_duel(browser: Browser) -> None:
