@@ -28,7 +28,7 @@ PAGE = 1.4
 """How many times as high as wide a page is."""
 COLOURS = {
     "message": "#5d6976", "client": "#2e8b57", "forward": "#0072b2", "prevote": "#a8487d", "vote": "#008562",
-    "append": "#cf5a00", "propose": "#c0302a", "ack": "#8c7400", "commit": "#4c7a00", "abort": "#6d1b1b",
+    "append": "#cf5a00", "propose": "#c0302a", "ack": "#7f6900", "commit": "#4c7a00", "abort": "#6d1b1b",
     "discover": "#7350a5", "sync": "#8a5a2b", "snapshot": "#5d4037",
 }  # fmt: skip
 """For each family of messages: its colour on paper, as in static/css/tokens.css."""
