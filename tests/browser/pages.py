@@ -149,7 +149,7 @@ class Pages:
         self._free[self._kind[page]].append(page)
 
 
-def text_of(key: str, lang: Lang = "en", **values: object) -> str:
+def text_of(key: str, /, lang: Lang = "en", **values: object) -> str:
     """Return a text of the catalogue with these values in it. For one with plural forms, use `like`."""
     return full_catalogue(lang)[key].format(**values)
 

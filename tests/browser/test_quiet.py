@@ -25,6 +25,7 @@ from tests.browser.pages import (
     show_me,
     skip_to_result,
     switch_details,
+    text_of,
 )
 from tests.browser.sizes import LAPTOP
 from tests.browser.test_zookeeper import CALM, row
@@ -420,16 +421,15 @@ def test_a_new_znode_may_be_named_with_a_leading_slash(open_page: OpenPage, serv
 
 @pytest.mark.slow
 @pytest.mark.parametrize("size", [LAPTOP, PHONE])
-def test_whoever_follows_the_boards_advice_gets_a_stale_read(
+def test_the_boards_controls_lead_to_a_stale_read(
     open_page: OpenPage, served: Served, size: tuple[int, int]
 ) -> None:
     room = room_at(served, 600, playing=True, services=["quorum"], options={"quorum": {"ask": "r"}})
     page = open_quiet(open_page, room, size=size)
-    for advice in ("lower R first", "slow down a replica", "Now read from"):
-        expect(page.locator(".board-remark")).to_contain_text(advice)
-        page.locator(".board-control.suggested").click()
-        if advice == "slow down a replica":
-            skip_to_result(page)
+    page.get_by_role("button", name=text_of("board.quorum.less", name="R")).click()
+    page.get_by_role("button", name=text_of("board.quorum.do.slow.name", node="n3")).click()
+    skip_to_result(page)
+    page.get_by_role("button", name=text_of("board.quorum.do.read.name", key="x", node="n3")).click()
     expect(page.locator(".caption-words")).to_contain_text("The read is stale")
 
 

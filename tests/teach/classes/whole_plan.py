@@ -89,6 +89,7 @@ class Lead(Phone):
     async def next(self) -> None:
         """The clicker's key."""
         await until(lambda: self.lecture)
+        await asyncio.sleep(0.06)  # the server accepts 20 messages a second
         turn = self.lecture["turn"]
         answer = await self.ask("press", way="next", turn=turn)
         assert answer["type"] == "ok", answer
