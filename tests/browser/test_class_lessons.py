@@ -130,21 +130,21 @@ def test_a_lessons_challenge_is_tried_alone_and_counted(open_page: OpenPage, ser
 
 @pytest.mark.slow
 def test_a_class_sees_what_the_lesson_shows_who_reads_it_alone(open_page: OpenPage, served: Served) -> None:
-    """One machine holds all the data; the same spares are faded, and nothing is told of terms and laws."""
+    """One machine holds all the data; the same spares are outlined, and nothing is told of terms and laws."""
     taught = on_lesson(open_page, served, "one-or-many")
     lead, ada = taught.lead, taught.phone("Ada")
     taught.begin()
     text = open_page("/lessons/one-or-many/text", ready=False)
     text.wait_for_selector("body.ready")
     still = text.locator("figure").first
-    faded = "[data-spot] g.node:not([data-lit])"
-    expect(still.locator(faded).first).to_be_attached()
-    spares = still.locator(faded).evaluate_all("all => all.map(it => it.dataset.node)")
+    outlined = ".node:has(.spare)"
+    expect(still.locator(".node").first).to_be_attached()
+    spares = still.locator(outlined).evaluate_all("all => all.map(it => it.dataset.node)")
     assert "n1" not in spares
-    for page in (lead, ada, taught.projector(), still):
-        expect(page.locator(faded)).to_have_count(len(spares))
-        assert page.locator(faded).evaluate_all("all => all.map(it => it.dataset.node)") == spares
-        assert {*page.locator(".label .state").all_text_contents()} == {""}
+    for page in (*(it.locator("#stage") for it in (lead, ada, taught.projector())), still):
+        expect(page.locator(".node")).to_have_count(still.locator(".node").count())
+        assert page.locator(outlined).evaluate_all("all => all.map(it => it.dataset.node)") == spares
+        expect(page.locator(".ring-picture text", has_text="term")).to_have_count(0)
     expect(ada.locator(".laws")).to_be_hidden()
     before = ada.evaluate(TIME)
     lead.get_by_role("button", name="Next step").click()

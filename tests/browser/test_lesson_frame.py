@@ -192,4 +192,4 @@ def test_try_it_without_a_connection_says_so_until_the_next_screen(open_page: Op
 def test_a_beginners_challenge_prints_each_balance_once(open_page: OpenPage, served: Served) -> None:
     page = open_page(address_of(served, "transfer/spoil"), (664, 390), motion="reduce")
     play(page)
-    expect(page.locator('[data-label-of="n3"] text', has_text="7500")).to_have_count(1)
+    expect(page.locator(".stage-svg text", has_text="7500")).to_have_count(1)

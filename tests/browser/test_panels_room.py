@@ -224,7 +224,7 @@ def test_a_link_that_was_cut_short_says_so(open_page: OpenPage) -> None:
 @pytest.mark.slow
 def test_the_help_sheet_draws_the_grammar_in_both_languages(page: Page) -> None:
     page.keyboard.press("?")
-    expect(page.locator(".p-help .p-drawing")).to_have_count(14)
+    expect(page.locator(".p-help .ring-picture")).to_have_count(13)
     expect(page.locator(".p-help h2")).to_have_text("How to read the picture")
     page.keyboard.press("Escape")
     page.keyboard.press("l")
