@@ -96,8 +96,8 @@ def test_a_short_plan_from_its_editor_to_the_last_part(open_page: OpenPage, serv
         page.wait_for_selector('[data-node="n1"].crashed')
     expect(wall.locator("body")).not_to_contain_text("Ada")
     button(lead, "class.return").click()
-    wall.wait_for_selector('[data-node="n1"]:not(.crashed)', state="hidden")  # this question has no picture
-    expect(wall.locator('[data-node="n1"].crashed')).to_have_count(0)
+    expect(wall.locator(".k-results .right")).to_be_visible()
+    expect(wall.locator('[data-node="n1"]')).to_be_hidden()  # this question has no picture
 
     # The students' own questions, with their votes.
     lead.keyboard.press("x")
