@@ -284,6 +284,10 @@ def test_beside_a_question_a_preview_shows_the_cells_and_no_conclusion() -> None
     assert not [it for it in asked if re.search(r"^committed$|^\d of 5|^Write x=5", it)]
 
 
+def test_a_preview_hides_what_its_question_hides() -> None:
+    assert "?" in preview_of(lesson="paxos-parliament", moment="memory")
+
+
 def test_a_preview_of_a_first_lesson_has_no_terms_or_logs() -> None:
     assert not [it for it in preview_of(lesson="one-or-many") if re.match(r"(term|index) \d", it)]
 

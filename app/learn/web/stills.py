@@ -155,7 +155,8 @@ def _of_lesson(lessons: Lessons, name: str, step: str) -> Still:
     told = next((it for it in steps if it["id"] == step), usual[len(usual) // 2])
     asks = told in questions
     still = _still_at(run, told, told["start"], told["predict"]["question"] if asks else told["caption"])
-    return still._replace(moment=still.moment._replace(asks=asks))
+    hide = [*told["hide"], *told["concealed"]]
+    return still._replace(moment=still.moment._replace(asks=asks, hide=hide))
 
 
 def _of_challenge(lessons: Lessons, name: str, step: str) -> Still:
