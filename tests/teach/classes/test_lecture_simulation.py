@@ -146,12 +146,15 @@ class Schedule:
 
     async def back_and_forth(self):
         """Next undoes Back, screen by screen. A detour ends instead. After a jump, Back can lead to a
-        question that is still open, which is not revealed without a warning."""
+        question that is still open, which is not revealed without a warning. Only a jump leads to a hidden
+        screen, so Next does not return there."""
         world, sights = self.world, []
         await self._settle()
         for _ in range(self.rng.randint(1, 5)):
             at = world.position
-            if world.state.detour or not (at.preceding and is_finished(at.preceding, world.state)):
+            if world.state.detour or at.screen.is_hidden:
+                break
+            if not (at.preceding and is_finished(at.preceding, world.state)):
                 break
             sights.append(sight_of(world.wall))
             await world.press("back")
