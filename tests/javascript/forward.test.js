@@ -21,6 +21,12 @@ test('without another ending it stays Next, and leaves the colour to a large but
   assert.equal(forwardOf({...story, hasStory: false}), undefined);
 });
 
+test('in a row, it offers the best experiment when Next would do nothing', () => {
+  const row = {atRest: {action: 'invitation.raft.write', isMain: true}};
+  assert.equal(forwardOf({...story, row}).action, 'story.go');
+  assert.equal(forwardOf({...story, row, isAtEnd: true, hasNoNext: true}), row.atRest);
+});
+
 test('after Back a touch makes a mark, but nothing is being arranged until Pause', () => {
   const player = {
     hasOwnStory: true,

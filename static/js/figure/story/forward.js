@@ -25,18 +25,19 @@ const NEXT = 'story.go';
  * @property {boolean} hasStory whether a story's trail is shown
  * @property {boolean} isAtEnd whether its last sentence is on screen, and the picture has stopped moving
  * @property {boolean} [isOver] whether *Next* leads nowhere from there. After an earlier action's story, it leads to the next one
+ * @property {boolean} [hasNoNext] whether no sentence is left or being prepared. After a reload, only *Back* leads to a story
  * @property {Words} [otherEnding] while the picture rests on an experiment's answer, which in an older room a retry may follow
  * @property {RowOffers} [row] if the button stands in the row of controls
  */
 
 /** What the button offers. @param {Facts} facts @returns {Offer|undefined} */
-export function forwardOf({resume, hasStory, isAtEnd, isOver, otherEnding, row}) {
+export function forwardOf({resume, hasStory, isAtEnd, isOver, hasNoNext, otherEnding, row}) {
   const next = {action: NEXT, key: 'story.next', isMain: !isAtEnd || Boolean(row)};
   if (resume) return {action: resume, key: 'time.go', isMain: true};
   if (!hasStory) return row && (row.atRest ?? next);
   if (otherEnding) return {...otherEnding, action: 'hands.other-ending', isMain: true};
   if (row && isOver) return row.followUp ?? {action: 'story.again', key: 'story.again', isMain: true};
-  return next;
+  return (hasNoNext && row?.atRest) || next;
 }
 
 /** Makes the left and right arrow keys step through the story's sentences while the focus is inside `el`, even on pages where
@@ -101,7 +102,8 @@ export class Forward {
     const isOver = Boolean(player?.beat) && isAtEnd && isLatest && !isComing;
     const resume = (mayResume && hands?.resumeAction) || '';
     const otherEnding = turns?.next ? undefined : hands?.otherEnding;
-    const offer = forwardOf({resume, hasStory, isAtEnd, isOver, otherEnding, row});
+    const hasNoNext = !isComing && actions.enabled(NEXT) === 'story.why.none';
+    const offer = forwardOf({resume, hasStory, isAtEnd, isOver, hasNoNext, otherEnding, row});
     hide(this.root, !offer);
     if (this.offer && offer && offer.action !== this.action) this.settlesAt = this.drawIn(SETTLING_MS);
     this.offer = offer;
