@@ -8,7 +8,8 @@ from playwright.sync_api import expect
 
 from app.texts import catalogue
 from tests.browser import sizes
-from tests.browser.held import PLAYHEAD
+from tests.browser.hands import take_fresh_copy
+from tests.browser.held import CONTEXT, PLAYHEAD
 from tests.serving import serving
 from tests.zookeeper.live import eventually, live
 
@@ -52,6 +53,19 @@ def test_start_over_resets_the_room_after_a_question_and_undo_brings_the_znodes_
         page.locator(".undo").click()
         dialog.get_by_role("button", name=TEXTS["branched.ask.yes"]).click()
         page.get_by_text("mine", exact=True).wait_for()
+
+
+def test_start_over_in_a_copy_leaves_the_rooms_znodes_and_sessions(visit):
+    with live(speed="1/50") as room:
+        zk = room.client()
+        zk.create("/mine")
+        page = visit(f"{room.served.address}/live?show=znodes")
+        take_fresh_copy(page)
+        first = page.evaluate(f"{CONTEXT}.store.branch")
+        start_over(page)
+        page.wait_for_function(f"first => {CONTEXT}.store.branch !== first", arg=first)
+        expect(page.locator(".own-copy")).to_be_visible()
+        assert zk.exists("/mine")
 
 
 def test_a_class_beside_a_program_stays_on_the_teachers_sentence(visit):

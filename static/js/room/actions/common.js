@@ -229,13 +229,16 @@ function actsForClass({store}) {
   return seat === 'lead' || (seat === 'student' && Boolean(store.people.inClass) && !store.isPrivate);
 }
 
+/** Whether the room has refused a careful request, because it would remove znodes or end sessions. @param {any} error */
+export const warnsOfLoss = error => ['ends-sessions', 'removes-data'].includes(error?.code);
+
 /** Sends a request that leaves the room's branch. If that would end real clients' sessions or remove znodes, the driver is asked first.
  * @template T @param {Ctx} ctx @param {(options: {careful?: boolean}) => Promise<T>} request */
 export async function carefully(ctx, request) {
   try {
     return await request({careful: true});
   } catch (/** @type {any} */ error) {
-    if (!['ends-sessions', 'removes-data'].includes(error?.code)) throw error;
+    if (!warnsOfLoss(error)) throw error;
     await (await withoutShortcuts(import('./rewind-question.js'))).confirmRewind(ctx, error);
     return request({});
   }

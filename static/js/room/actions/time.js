@@ -1,7 +1,7 @@
 /** Moving through time: play, step, scrub, pace, branches. None of these changes an outcome. */
 
 import {newDeparture} from './action-log.js';
-import {branchOff, carefully, moment} from './common.js';
+import {branchOff, carefully, moment, warnsOfLoss} from './common.js';
 import {leaveCopy, takeCopy} from './own-copy.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
@@ -104,6 +104,17 @@ const fork = {
     ctx.store.isPrivate ? goBackToRoom(ctx) : takeCopy(ctx, {type: 'fork', at: moment(ctx)}),
 };
 
+/** Resets the shared room. Somebody in a copy cannot see what the room would lose, and gets a fresh copy instead of that loss.
+ * @param {Ctx} ctx @param {ReturnType<typeof newDeparture>} action */
+async function resetRoom(ctx, action) {
+  const reset = (options = {}) => ctx.connection.send({type: 'start-over', everybody: true, action, ...options});
+  if (!ctx.store.isPrivate) return carefully(ctx, reset);
+  return reset({careful: true}).catch((/** @type {unknown} */ error) => {
+    if (!warnsOfLoss(error)) throw error;
+    return takeCopy(ctx, {type: 'start-over', action});
+  });
+}
+
 /** A fresh cluster. For a driver who is alone, it is the room's, so that a connected program stays in sight. Otherwise, and for
  * a comparison, the server makes it a private branch where others use the room. */
 const startOver = {
@@ -116,8 +127,7 @@ const startOver = {
   async run(ctx, tab) {
     const {selection, actions, i18n} = ctx;
     const action = newDeparture(tab ?? ctx.showing);
-    if (!tab && (isLoneDriver(ctx) || ctx.layers.mayResetClass()))
-      await carefully(ctx, options => ctx.connection.send({type: 'start-over', everybody: true, action, ...options}));
+    if (!tab && (isLoneDriver(ctx) || ctx.layers.mayResetClass())) await resetRoom(ctx, action);
     else await takeCopy(ctx, {type: 'start-over', action});
     if (ctx.layers.isFolded && ctx.story?.paced) await returnToStories(ctx);
     selection.set({node: '', message: 0});
