@@ -83,7 +83,7 @@ test('nobody is invited to break what is broken already', async () => {
 test('who turns to another tab is told that its faults are those of all tabs, for as long as that is true', async () => {
   const crashed = view => ({...view, nodes: {...view.nodes, n4: {...view.nodes.n4, status: 'crashed'}}});
   for (const [view, words] of [
-    [crashed(run.view), /^All tabs .* n4 has stopped here too/],
+    [crashed(run.view), /^All tabs .* n4 has stopped/],
     [ISOLATED, /^All tabs .* the partition applies here too/],
     [crashed(ISOLATED), /^All tabs .* n4 is down and the network is partitioned/],
   ]) {

@@ -244,7 +244,7 @@ def test_the_other_ending_of_a_large_button_has_its_title(browser):
     it.do("interrupt-write")
     assert offer(it) == "What if nobody hears n2?"
     it.do(OTHER_ENDING)
-    assert it.visitor.said[-1].startswith("Without n2, no majority has /hello#1, so it is lost.")
+    assert it.visitor.said[-1].startswith("Without n2, nobody in any majority has /hello#1, so it is lost.")
     assert it.ask("title").endswith("reaches only n2, and n5 crashes, and nobody hears n2?")
     assert it.visitor.untrue == {}
 
