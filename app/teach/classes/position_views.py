@@ -181,7 +181,11 @@ def _label_of_screen(screen: Screen, at: Position) -> str:
     if at.state.is_live and not at.state.parts:
         return "class.live.back"
     if at.layer != at.screen.id and screen is at.screen:
-        return "class.detour.lesson" if "step" in screen.content else "class.detour.plan"
+        return (
+            "class.detour.lesson"
+            if "step" in screen.content and not at.state.is_live
+            else "class.detour.plan"
+        )
     if at.screen.kind == "lobby":
         return "class.begin"
     if screen.part != at.screen.part:
