@@ -91,8 +91,10 @@ function waitLabels({shelves}, layout) {
   return (shelves.waits ?? []).flatMap(({from, to, words}) => {
     const route = routeOf(layout, from, to);
     if (!words || !route.length) return [];
-    const places = [0.5, 0.4, 0.6, 0.3, 0.7].map(share => along(route, share));
     const label = {key: `waits ${from}`, kind: 'waiting', width: widthOf(words, size) + size / 2, height: 1.4 * size};
+    // Between a phone's rows, the line is so short that its message needs all of it.
+    const aside = layout.isLined && layout.geometry === 'phone' ? label.width / 2 + layout.sizes.disc : 0;
+    const places = [0.5, 0.4, 0.6, 0.3, 0.7].map(share => along(route, share)).map(({x, y}) => ({x: x + aside, y}));
     return [{...label, places, shapes: [textShape(words, {size})]}];
   });
 }
@@ -103,7 +105,7 @@ function fixedBoxes({servers}, {seats, clients}) {
   const ofServers = servers.flatMap(({id, shelf}) => {
     const {x, y, r, card} = seats[id];
     const crown = shelf.hasCrown ? [boxAround({x, y: y - 1.5 * r}, r, 0.9 * r)] : [];
-    return [grown(card, -0.5), boxAround({x, y}, (shelf.votes ? 2.45 : 2.2) * r), ...crown];
+    return [grown(card, -0.5), boxAround({x, y}, (shelf.votes ? 2.6 : 2.2) * r), ...crown];
   });
   return [...ofServers, ...Object.values(clients).map(face => boxAround(face, 2 * face.r))];
 }

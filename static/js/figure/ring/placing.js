@@ -36,7 +36,7 @@ export function* around(point, pitch, circles) {
  * @param {Seat} seat @param {number} width @param {number} height @param {Layout} layout @returns {Point[]} */
 export function insideRing({x, y, r}, width, height, {hub, isLined}) {
   const inwards = Math.sign(hub.x - x) || -1;
-  return isLined ? [] : [0, 1, -1].map(down => ({x: x + inwards * (1.3 * r + width / 2), y: y + 0.6 * down * height}));
+  return isLined ? [] : [0, 1, -1].map(down => ({x: x + inwards * (1.32 * r + width / 2), y: y + 0.6 * down * height}));
 }
 
 /** @param {Label} label @param {Box[]} taken @param {Layout} layout @returns {Placed|null} */

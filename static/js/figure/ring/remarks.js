@@ -70,6 +70,7 @@ function* placesUnder({width, height, tone}, x, seat, layout) {
     for (const down of [0, 1, -1])
       for (let left = seat.card.right + 3 * sizes.gap; left < seat.role.x + seat.role.room; left += 3 * sizes.gap)
         yield {x: left + width / 2, y: seat.y + 0.95 * down * height};
+    yield {x: seat.x - 1.5 * seat.r - width / 2, y: seat.y};
     return;
   }
   for (const point of around({x, y: seat.card.top}, 0.6 * sizes.labelType, 14)) {
@@ -82,18 +83,21 @@ function* placesUnder({width, height, tone}, x, seat, layout) {
   yield* insideRing(seat, width, height, layout);
 }
 
-/** Returns the labels for the verdicts, notes and discarded entries in one server's cells.
+/** Returns the labels for the verdicts and notes in one server's cells. Of its discarded entries, only the write at stake or
+ * else the first gets a label, because more would crowd the picture.
  * @param {Server} server @param {Shot} shot @param {Layout} layout @returns {Label[]} */
 export function remarkLabels({id, shelf}, {shelves}, layout) {
   const {seats, sizes, isLined} = layout;
   const seat = seats[id];
-  return drawnCells(shelf, seat, isLined).flatMap(cell => {
+  const cells = drawnCells(shelf, seat, isLined);
+  const emptied = cells.find(it => it.discarded?.tone === 'stake') ?? cells.find(it => it.discarded);
+  return cells.flatMap(cell => {
     const place = seat.cells[cell.key];
     const noteType = {size: isLined ? sizes.labelType : sizes.roleType, tone: 'ink', weight: BOLD};
     /** @type {Remark[]} */ const remarks = [];
     if (cell.note) remarks.push(lineRemark('note', cell.note, noteType, sizes.shelfWidth));
     if (cell.verdict && !(isLined && shelves.committed)) remarks.push(verdictRemark(cell, layout));
-    if (cell.discarded) remarks.push(discardedRemark(cell.discarded, place.width, layout));
+    if (cell.discarded && cell === emptied) remarks.push(discardedRemark(cell.discarded, place.width, layout));
     return remarks.map(remark => {
       const x = remark.kind === 'discarded' ? place.x - (remark.width - place.width) / 2 : place.x;
       const points = {x: place.x, y: seat.card.bottom};

@@ -57,7 +57,7 @@ function roleLabel({id, shelf, status}, layout) {
     width,
     height: LINE_EM * size,
     shapes: [phraseShape(phrase, {size, tone: isCrashed ? 'crashed' : 'muted'})],
-    places: rolePlaces(seat, width, 0, layout),
+    places: [...rolePlaces(seat, width, 0, layout), ...insideRing(seat, width, LINE_EM * size, layout)],
   };
 }
 

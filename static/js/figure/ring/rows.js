@@ -90,7 +90,7 @@ export function rowsLayout(shot, ordered, width, height) {
   /** @param {number} place */
   function clientAt(place) {
     const {disc, gap} = sizes;
-    if (!isPhone) return clientSeat({x: 1.5 * disc, y: (1.6 + 2 * place) * disc}, x - 1.6 * r, sizes);
+    if (!isPhone) return clientSeat({x: disc, y: (1.6 + 2 * place) * disc}, x - 1.4 * r, sizes);
     const limit = shot.clients.length > 1 ? ((place + 1) * width) / 2 : width;
     return clientSeat({x: (place * width) / 2 + disc, y: 0.9 * disc}, limit - gap, sizes);
   }
