@@ -5,7 +5,7 @@ from __future__ import annotations
 import shlex
 import time
 
-from playwright.sync_api import Page
+from playwright.sync_api import Locator, Page
 
 from tests.serving import Served
 
@@ -31,6 +31,13 @@ def address_of(served: Served, challenge: str) -> str:
     return f"{made['url']}?{query}#driver={made['token']}"
 
 
+def disc_of(page: Page, machine: str) -> Locator:
+    """Beside a ring, only the tree has the clients' names."""
+    on_stage = page.locator(f'.stage-box [data-node="{machine}"]:visible :is(.body, .zt-body)')
+    in_tree = page.locator(f'.lm-tree [data-machine="{machine}"] .zt-body')
+    return on_stage.or_(in_tree).first
+
+
 def play(page: Page, presses: str = "") -> str:
     """`@NAME` clicks a machine, `>` goes on, `again` goes back, `impossible` is the exam's claim,
     `'c1: LINE'` is typed into that client's shell, and any other word is a move's button.
@@ -38,9 +45,7 @@ def play(page: Page, presses: str = "") -> str:
     page.wait_for_function(AT_REST, polling=100)
     for press in shlex.split(presses):
         if press.startswith("@"):
-            page.locator(f'.stage-box [data-node="{press[1:]}"]:visible :is(.body, .zt-body)').first.click(
-                force=True
-            )
+            disc_of(page, press[1:]).click(force=True)
         elif ": " in press:
             type_line(page, *press.split(": ", 1))
         else:

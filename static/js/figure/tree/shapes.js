@@ -359,7 +359,7 @@ function client(it, scene) {
     {
       ...{key: machine || `${name} ${session}`, class: `zt-client hue-${it.hue}`, transform: at(it)},
       ...{'data-status': status, 'data-phase': it.phase, 'data-marked': marked.includes(name)},
-      ...(machine && scene.isOnStage ? {'data-node': machine} : {}),
+      ...(machine ? {[scene.isOnStage ? 'data-node' : 'data-machine']: machine} : {}),
       ...named(describeClient(model, it, i18n), hasSwitches && machine),
     },
     [

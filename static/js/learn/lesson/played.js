@@ -118,9 +118,14 @@ export class Played extends Aside {
   }
 
   /** The tree beside the ring, where the challenge needs that too. */
+  /** A task names its clients, and only the tree prints their names. So a click there counts as one on the stage. */
   async showTree() {
     const {ctx} = this;
     const root = besideStage('lm-side lm-tree').appendChild(document.createElement('div'));
+    root.addEventListener('click', ({target}) => {
+      const id = /** @type {Element} */ (target).closest('[data-machine]')?.getAttribute('data-machine');
+      if (id && ctx.actions.enabled('node.click', id) === true) ctx.actions.run('node.click', id);
+    });
     const {mountInset} = await import('../../figure/tree/inset.js');
     ctx.playhead.addView(mountInset(root, ctx));
     ctx.playhead.changed({all: true, size: true});
