@@ -166,7 +166,7 @@ export class Chart {
     const size = (isSmall ? 6.5 : 7.5) + Math.min(isSmall ? 3 : 5, Math.log10(moments) * 1.6);
     const label = stands.map(([stand, isUp]) => (isUp ? '' : '×') + initialsOf(stand)).join(isSmall ? '' : '\u2009');
     return svg`<g class="m-dot ${kind} ${at === this.at ? 'here' : ''}" transform="translate(${x} ${y})" role="button" tabindex=${at === this.turn ? 0 : -1} data-at=${at}
-        aria-label=${this.sentence(at)} aria-current=${at === this.at ? 'true' : 'false'} @click=${() => this.choose(at)} @pointerenter=${() => this.point(at)} @focus=${() => this.point(at)}>
+        aria-label="${this.sentence(at)} ${label}" aria-current=${at === this.at ? 'true' : 'false'} @click=${() => this.choose(at)} @pointerenter=${() => this.point(at)} @focus=${() => this.point(at)}>
       <circle class="m-hit" r="18"></circle>${at === this.at ? svg`<circle class="m-halo" r=${size + 5}></circle>` : nothing}
       <circle r=${size}></circle><path d=${SIGNS[kind] ?? ''}></path><text y=${size + (isSmall ? 10 : 12)}>${label}</text></g>`;
   }
