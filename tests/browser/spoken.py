@@ -41,8 +41,9 @@ def spoken(page: Page) -> list[str]:
     return said
 
 
-def wait_to_hear(page: Page, words: str) -> None:
-    page.wait_for_function("words => spoken.some(line => line.includes(words))", arg=words, polling=100)
+def wait_to_hear(page: Page, words: str, times: int = 1) -> None:
+    is_heard = f"words => spoken.filter(line => line.includes(words)).length >= {times}"
+    page.wait_for_function(is_heard, arg=words, polling=100)
 
 
 def unseen_stops(page: Page, most: int = 80) -> list[str]:

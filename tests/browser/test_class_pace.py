@@ -110,8 +110,9 @@ def test_nothing_flashes_around_a_reveal_and_two_detours(open_page, served):
     wait_to_hear(ada, "make n3 the leader")
     for count in (1, 2):
         crash(lead, "n3")
-        ada.wait_for_function("n => spoken.filter(it => it.includes('n3 is down')).length == n", arg=count)
+        wait_to_hear(ada, "n3 is down", times=count)
         press(lead, "class.detour.lesson")
+        wait_to_hear(ada, "make n3 the leader", times=count + 1)  # or the next crash would be no news
         expect(ada.locator(".k-verdict")).to_have_text(text("class.question.wrong"))
         expect(lead.locator(".k-caption")).to_contain_text("make n3 the leader")
         expect(lead.locator(".node.crashed")).to_have_count(0)  # or a click would restart n3
