@@ -217,7 +217,10 @@ class Laws:
             is_shared = not screen.branch.startswith(PRIVATE) and not driver.screen.branch.startswith(PRIVATE)
             is_led = driver.screen.leads and driver.screen.beat and self.world.branch.is_held
             if is_shared and is_led and has_arrived:
-                self._require(screen.beat == driver.screen.beat, tab, f"does not show {driver.screen.beat}")
+                led = driver.screen
+                has_stop = led.is_at_stop or screen.is_at_stop
+                is_same = screen.index == led.index if has_stop else screen.beat == led.beat
+                self._require(is_same, tab, f"does not show {led.beat}")
 
     def _class_is_not_ahead_of_its_teacher(self, tab: Tab) -> None:
         """From a teacher's command to the end of its story, no other picture passes the teacher's. A restart

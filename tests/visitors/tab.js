@@ -117,6 +117,7 @@ class Page {
       caption,
       reading_seconds: readingTime(caption) / 1000,
       beat: narration && caption ? `${narration.key} at ${narration.from}` : '',
+      is_at_stop: Boolean(player?.beat?.stops?.includes(narration)),
       index: player?.index ?? 0,
       count: player?.count ?? 0,
       leads: player === roomPlayer && Boolean(player?.hasOwnStory),

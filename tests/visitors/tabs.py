@@ -34,6 +34,8 @@ class Screen:
     reading_seconds: float = 0
     beat: str = ""
     """The key and the time of the story's sentence, if the caption is one."""
+    is_at_stop: bool = False
+    """Whether that sentence is a stop's, which only a page at the pace *Step* has."""
     index: int = 0
     count: int = 0
     leads: bool = False

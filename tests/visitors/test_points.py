@@ -55,7 +55,7 @@ POINTS = {
     },
     "zookeeper": {
         "Create a znode": ["/hello#N.", "zxid 1.7", "PROPOSAL", "ACK", "COMMIT", "/hello#1 was created"],
-        "Crash the leader": ["epoch first, then last zxid", "higher ID", "epoch 2 and now rejects"],
+        "Crash the leader": ["equal epochs and zxids", "larger myid", "epoch 2, and rejects"],
     },
     "paxos": {
         "Propose in a new instance": ["Phase 1", "phase 2"],
@@ -93,7 +93,7 @@ def test_the_ordinary_story_of_a_button_makes_its_point(browser: Browser, servic
         possible(visitor)
         pressed = press(visitor, label)
         assert_in_order(" ".join(pressed.said), *parts)
-        assert 3 <= len(pressed.said) <= 6, pressed.said
+        assert 3 <= len(pressed.said) <= (7 if service == "3pc" else 6), pressed.said  # 3PC has a round more
         assert pressed.seconds <= LONGEST_SECONDS, str(pressed)
     assert visitor.untrue == {}
 

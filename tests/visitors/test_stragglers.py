@@ -30,13 +30,22 @@ def browser() -> Iterator[Browser]:
 
 
 def posthumous(line: Timeline) -> set[tuple[str, str]]:
-    """Return the sender and receiver of each message that changed data after its sender had crashed."""
+    """Return the sender and receiver of each message that changed data after its sender had crashed.
+
+    Two kinds are left out. A heartbeat only marks an entry that is there as chosen. And if a sender
+    restarts in the microsecond in which it sends, a page cannot know which came first."""
     events = {e.seq: e for e in line.events(1, line.head)}
     crashes = [e for e in events.values() if e.kind == "crash"]
+    restarts = {(e.node, e.time) for e in events.values() if e.kind == "restart"}
+
+    def is_left_out(sent) -> bool:
+        return sent.body[1] == "Heartbeat" or (sent.node, sent.time) in restarts
+
     return {
         (crash.node, e.node)
         for e in events.values()
         if e.kind == "deliver" and any(change[0] in DATA for change in e.patch)
+        if not is_left_out(events[e.body[0]])
         for crash in crashes
         if crash.node == events[e.body[0]].node and e.body[0] < crash.seq < e.seq
     }
