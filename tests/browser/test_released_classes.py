@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.desk import button, main_button, reveal_unanswered, text
+from tests.browser.desk import button, main_button, press, reveal_unanswered, text
 from tests.browser.held import CONTEXT
 from tests.browser.sizes import LAPTOP, viewport
 from tests.released.stored import CLASSES, serving_classes
@@ -109,3 +109,12 @@ def test_a_class_at_its_other_ending_goes_on_to_the_next_part(lead):
     lead.keyboard.press("PageDown")
     expect(lead.locator(".node.crashed")).to_have_count(0)
     expect(lead.get_by_text("The end").locator("visible=true").first).to_be_visible()
+
+
+@pytest.mark.parametrize(("name", "crashed"), [("visits-a-size", 1), ("visits-a-claim", 0)])
+def test_a_class_returns_from_its_three_servers_to_its_vote(lead, crashed):
+    expect(lead.locator('.node[data-node^="n"]:visible')).to_have_count(3)
+    expect(lead.locator(".node.crashed")).to_have_count(crashed)
+    press(lead, "class.detour.plan")
+    expect(lead.locator(".k-question")).to_have_text("Who decides?")
+    expect(lead.locator(".k-count")).to_contain_text("1")

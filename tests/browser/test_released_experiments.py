@@ -44,10 +44,14 @@ ENDINGS = {
     "raft-patient": "x=8 survives",
     "raft-unheard": "x=8 survives",
     "raft-retry": "x=8 is applied only once",
-    "zab-unheard": "no majority has /hello#1, so it is lost",
-    "multi-paxos-unheard": "no majority has x=8, so it is lost",
+    "zab-unheard": "nobody in any majority has /hello#1, so it is lost",
+    "multi-paxos-unheard": "nobody in any majority has x=8, so it is lost",
     "paxos-unheard": "So n5 proposes green",
     "2pc-retry": "The transfer is complete",
+    "raft-of-three": "is lost",
+    "zab-of-seven": "leader",
+    "2pc-of-four": "The transfer is complete",
+    "broken-claim": "blocked",
 }
 """What the stories of the links since 1.3.0 say. The wording may change, but not the outcome."""
 READ_ON = """void (ctx.playhead.presented > (window.pressedAt ?? 0)

@@ -92,17 +92,24 @@ def test_a_guess_under_todays_rule_stays_a_guess(open_page: OpenPage) -> None:
     expect(page.locator(".le-mine")).not_to_contain_text("earlier rule", use_inner_text=True)
 
 
+def test_an_exam_under_way_has_its_answers(open_page):
+    page = opened(open_page, sample("1.5.0"), "/exam")
+    expect(page.locator(".pr-numbers .answered")).to_have_count(2)
+
+
 @pytest.mark.slow
-def test_a_won_round_keeps_its_picture_and_its_link(open_page):
-    page = opened(open_page, sample("e7eb4c04"), "/lessons/break-it")
+@pytest.mark.parametrize("release", ["e7eb4c04", "1.5.0"])
+def test_a_won_round_keeps_its_picture_and_its_link(open_page, release):
+    page = opened(open_page, sample(release), "/lessons/break-it")
     picture = page.locator("[data-round=shop-close].done .r-picture")
     expect(picture).to_have_attribute("href", "/lessons/shop-close?moves=crash+n2%2Ccrash+n3#close")
     picture.click()
     assert rest(page) == "won"
 
 
-def test_build_it_goes_on_where_it_was_left(open_page):
-    page = opened(open_page, sample("2aa89f96"), "/lessons/build-it")
+@pytest.mark.parametrize("release", ["2aa89f96", "1.5.0"])
+def test_build_it_goes_on_where_it_was_left(open_page, release):
+    page = opened(open_page, sample(release), "/lessons/build-it")
     page.wait_for_url("**/build-it?path=need-boss,need-two")
     expect(page.locator("[data-turn^=conflict]").first).to_be_visible()
 

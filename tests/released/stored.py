@@ -17,6 +17,7 @@ DAYS = {
     "1.2.0": datetime(2027, 1, 3, 9, 37, tzinfo=UTC),
     "1.3.0": datetime(2027, 1, 4, 21, 0, tzinfo=UTC),
     "1.4.0": datetime(2027, 1, 5, 9, 40, tzinfo=UTC),
+    "1.5.0": datetime(2027, 1, 8, 17, 3, tzinfo=UTC),
 }
 """When the server of each release stopped."""
 CLASSES = {
@@ -27,7 +28,7 @@ CLASSES = {
 """Classes that were held in a browser, by what they stood in when their server stopped."""
 EXPERIMENTS = {
     name: was
-    for release in ("1.3.0", "1.4.0")
+    for release in ("1.3.0", "1.4.0", "1.5.0")
     for name, was in json.loads((HERE / f"experiments-{release}.json").read_text(encoding="utf-8")).items()
 }
 """Links of every tab, shared before and after *Go on*. Each of the `actions` is an event and its commands."""

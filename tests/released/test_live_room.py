@@ -18,7 +18,7 @@ from tests.serving import LIVE_TOKEN, serving
 from tests.zookeeper.live import eventually
 
 
-@pytest.fixture(params=["live-2aa89f96", "live-1.2.0", "live-1.3.0", "live-1.4.0"])
+@pytest.fixture(params=["live-2aa89f96", "live-1.2.0", "live-1.3.0", "live-1.4.0", "live-1.5.0"])
 def sample(request):
     return request.param
 
@@ -49,6 +49,14 @@ def test_a_renewed_branch_answers_to_its_earlier_name(served, stored):
     found = served.http.get(f"/api/rooms/live/branches/{stored['replaced']}/znodes?path=/config/db").json()
     assert b64decode(found["node"]["data"]) == b"primary"
     assert stored["replaced"] not in {it.id for it in served.hub.rooms["live"].tree}
+
+
+@pytest.mark.parametrize("sample", ["live-1.5.0"])
+def test_a_sealed_znode_opens_only_for_a_driver(served, stored):
+    path = f"/api/rooms/live/branches/{stored['current']}/znodes?path=/config/secret"
+    assert served.http.get(path).json()["node"]["withheld"]
+    found = served.http.get(path, headers={"Authorization": f"Bearer {LIVE_TOKEN}"}).json()
+    assert b64decode(found["node"]["data"]) == b"the-crown-jewels"
 
 
 def test_a_visitor_goes_on_in_their_own_copy(served, stored):
