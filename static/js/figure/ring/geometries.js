@@ -57,7 +57,7 @@ const MOST_VALUE_TYPE_PX = 22,
   MOST_VALUE_TYPE_SHARE = 1 / 54;
 /** If its labels would have a smaller font than this, the ring is too small to read. */
 const LEAST_LABEL_TYPE_PX = 11;
-const LEGIBLE_TYPE_PX = 12;
+export const LEGIBLE_TYPE_PX = 12;
 
 /** @param {number} disc @param {number} shelfWidth @param {number} cellHeight @param {number} gap
  * @param {number[]} type the sizes of values, roles and labels @param {number} columnWidth @returns {Sizes} */

@@ -123,7 +123,7 @@ export function footLabels({id, shelf, status}, {seats, sizes, isLined}) {
 function coinShapes(look, r) {
   if (look === 'due') return [circle(r, 'dashed tone-muted')];
   if (look === 'missing')
-    return [circle(r, 'dashed tone-bad'), textShape('?', {size: 1.6 * r, tone: 'bad', weight: BOLD})];
+    return [circle(r, 'dashed tone-bad'), textShape('?', {size: 1.8 * r, tone: 'bad', weight: BOLD})];
   return look === 'locked' ? [...coin(r), at({x: 0, y: -1}, padlock('coin'), r / 17)] : coin(r);
 }
 

@@ -1,5 +1,6 @@
 /** Builds the labels beside nodes: a server's role, the value that a proposer proposes, and a client's request and answer. */
 
+import {LEGIBLE_TYPE_PX} from './geometries.js';
 import {at, stroke} from './marks.js';
 import {insideRing} from './placing.js';
 import {MANY_SERVERS} from './seats.js';
@@ -49,7 +50,8 @@ function roleLabel({id, shelf, status}, layout) {
   const seat = layout.seats[id];
   const isCrashed = status === 'crashed';
   const type = {size: roleType, least: Math.min(leastType, 0.85 * roleType)};
-  const role = isCrashed ? greyed(shelf.role) : withoutDetails(shelf.role, seat.role.room, type.least);
+  const legible = Math.min(roleType, Math.max(type.least, LEGIBLE_TYPE_PX));
+  const role = isCrashed ? greyed(shelf.role) : withoutDetails(shelf.role, seat.role.room, legible);
   const {phrase, size, width} = fittedPhrase(role, seat.role.room, type);
   return {
     key: `role ${id}`,
