@@ -106,7 +106,8 @@ class Ending:
         return yes_if(any(it.term == self.params["era"] for it in list(state.log)[place - 1 : place]))
 
     def _chosen_against_rival(self):
-        """Return the latest instance's value, once each server that does not know it has proposed."""
+        """Return the latest instance's value, once each server that does not know it has proposed. In a
+        livelock nobody learns it, and the highest ballot has it."""
         decree = max(decree_of(self.state(name).promised) for name in self.nodes)
         is_led = self.params["timing"]["phrase"] == "predict.timing.proposer"  # it finishes first
         self.sim.advance(self.sim.now + (self.span if is_led else LANDING_US))
@@ -116,8 +117,10 @@ class Ending:
                 self.sim.advance(self.sim.now + self.span // 10)
         self.run()
         current = [self.state(it) for it in self.nodes if decree_of(self.state(it).promised) == decree]
-        (value,) = {s.learned for s in current if s.learned}
-        return value
+        if learned := {s.learned for s in current if s.learned}:
+            (value,) = learned
+            return value
+        return max((s.accepted for s in current if s.accepted), key=lambda it: it.ballot).value
 
     def electable(self):
         winners = [node for rule, node, _ in self.run() if rule == "become-leader"]
