@@ -137,6 +137,7 @@ def test_a_tab(open_page: OpenPage, served: Served, name: str, size: Size, lang:
 @on_every_phone(SHORT_PATH, ("raft-election", PHONE, "en"))
 def test_a_lesson_of_the_short_path(open_page: OpenPage, name: str, size: Size, lang: str) -> None:
     phone = open_phone(open_page, f"/lessons/{name}?path=short", size, lang, "#next")
+    phone.page.locator(".first-picture").wait_for(state="detached")  # the server's, which is not to scale
     phone.tap(".l-path .primary")
     while True:
         phone.look()

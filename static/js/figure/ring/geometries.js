@@ -58,6 +58,8 @@ const MOST_VALUE_TYPE_PX = 22,
 /** If its labels would have a smaller font than this, the ring is too small to read. */
 const LEAST_LABEL_TYPE_PX = 11;
 export const LEGIBLE_TYPE_PX = 12;
+/** In low rows, a font is raised to the legible size, but not above this fraction of a cell's height. */
+const MOST_TYPE_SHARE_OF_ROW = 0.6;
 
 /** @param {number} disc @param {number} shelfWidth @param {number} cellHeight @param {number} gap
  * @param {number[]} type the sizes of values, roles and labels @param {number} columnWidth @returns {Sizes} */
@@ -131,10 +133,16 @@ export function smallGeometry(width, height, count) {
 }
 
 /** Returns the sizes for drawing the servers in rows. The set of sizes is chosen by the width, and then scaled so that all rows
- * fit the height. @param {number} width @param {number} height @param {number} rows */
+ * fit the height. Narrow rows have fewer columns rather than an illegible font.
+ * @param {number} width @param {number} height @param {number} rows */
 export function rowsGeometry(width, height, rows) {
   const best = GEOMETRIES.find(it => width >= 0.85 * it.width) ?? GEOMETRIES[GEOMETRIES.length - 1];
   const fittingHeight = height / ((rows + 1.6) * 1.3 * best.sizes.cellHeight);
-  const scale = Math.min(scaleIn(best, width, Infinity), Math.max(1, height / best.height), fittingHeight);
-  return {name: best.name, sizes: scaled(best.sizes, scale)};
+  const fittingWidth = Math.max(scaleIn(best, width, Infinity), LEGIBLE_TYPE_PX / best.sizes.labelType);
+  const scale = Math.min(fittingWidth, Math.max(1, height / best.height), fittingHeight);
+  const sizes = scaled(best.sizes, scale);
+  const least = Math.min(LEGIBLE_TYPE_PX, MOST_TYPE_SHARE_OF_ROW * sizes.cellHeight);
+  for (const type of /** @type {const} */ (['valueType', 'roleType', 'labelType']))
+    sizes[type] = Math.max(sizes[type], least);
+  return {name: best.name, sizes};
 }

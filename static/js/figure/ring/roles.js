@@ -21,9 +21,6 @@ import {
 /** @import {Label} from './placing.js' */
 /** @import {Client, Layout, Point, Seat, Server, Sizes} from './types.js' */
 
-/** In a phone's ring, a role may be this much wider than its shelf, so that its font stays legible. */
-const PHONE_OVERHANG = 1.1;
-
 /** Returns positions to try for a server's role label: the usual one first, and then others further out and higher up.
  * @param {Seat} seat @param {number} width @param {number} lift @param {Layout} layout @returns {Point[]} */
 function rolePlaces({role}, width, lift, {hub, sizes}) {
@@ -54,7 +51,7 @@ function roleLabel({id, shelf, status}, layout) {
   const isCrashed = status === 'crashed';
   const type = {size: roleType, least: Math.min(leastType, 0.85 * roleType)};
   const legible = Math.min(roleType, Math.max(type.least, LEGIBLE_TYPE_PX));
-  const room = seat.role.room * (layout.geometry === 'phone' && !layout.isLined ? PHONE_OVERHANG : 1);
+  const {room} = seat.role;
   const role = isCrashed ? greyed(shelf.role) : withoutDetails(shelf.role, room, legible);
   const {phrase, size, width} = fittedPhrase(role, room, type);
   return {

@@ -37,7 +37,7 @@ function visibleRange(shelf, room, sizes) {
 function columnsOf({servers}, width, sizes, isPhone, hasRolesBeside) {
   const {shelf} = fullest({servers});
   const least = isPhone ? 2.9 * sizes.disc : 0.27 * width;
-  const roles = hasRolesBeside ? (isPhone ? 1 : 1.3) * LEAST_ROLE_EM * sizes.roleType : 0;
+  const roles = hasRolesBeside ? (isPhone ? 1.1 : 1.3) * LEAST_ROLE_EM * sizes.roleType : 0;
   const room = width - least - roles - 5 * sizes.gap;
   const range = visibleRange(shelf, room, sizes);
   const indent = range.from > 0 ? ellipsisWidth(sizes) : 0;
