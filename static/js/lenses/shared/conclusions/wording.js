@@ -72,5 +72,7 @@ function ofRun({truth, params, ranking}, ending, decision) {
   if (ending === 'open') return null;
   if (decision?.has) return [truth === 'either' && params.newer.length ? 'race.kept.despite' : 'race.kept'];
   if (decision) return [decision.beats ? 'race.beaten' : 'race.lost'];
-  return ending === 'yes' && ranking.servers.some(({id}) => id === params.node) ? ['finished'] : null;
+  // After a forced new cluster there are two leaders, and the other one may have finished the write.
+  const isOwn = params.isValue || params.nodes.includes(params.node);
+  return ending === 'yes' && isOwn && ranking.servers.some(({id}) => id === params.node) ? ['finished'] : null;
 }
