@@ -122,4 +122,4 @@ def test_random_histories_end_as_the_rule_says(ask, judge, service, size):
     ]
     assert errors == []
     assert counts["stories"] > 5
-    assert counts["without an answer"] <= 0.05 * counts["stories"]
+    assert counts["without an answer"] <= 1
