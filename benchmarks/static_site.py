@@ -27,6 +27,7 @@ from app.resources import STATIC
 from benchmarks.browser import PHONE, chromium
 from benchmarks.measure import Ratio
 from tests.browser.deploying import deploy_changed_word
+from tests.browser.pages import large_button
 from tests.browser.shop import click, make, rest
 from tests.browser.test_build_it import begin, choose
 
@@ -122,9 +123,9 @@ def _visit(page: Page, host: Host) -> Iterator[Ratio]:
 def first_press(page: Page, host: Host) -> Ratio:
     host.folder, host.bytes_per_second = SITE, FAST_BYTES_PER_SECOND
     page.goto(f"http://127.0.0.1:{host.server_port}/live/")
-    page.locator(".ready .invitation").first.wait_for()
+    page.locator(".ready .invitation").first.wait_for(state="attached")
     page.wait_for_timeout(OPENING_STORY_MS)
-    page.locator(".invitation[data-action$=crash-leader]").click()
+    large_button(page, "crash-leader").click()
     began = time.monotonic()
     page.locator(".site-said").wait_for()
     page.locator("body:not(:has(.site-said)) .node.crashed").wait_for(timeout=120_000)
