@@ -5,7 +5,7 @@ from playwright.sync_api import Page, expect
 
 from app.teach.classes.events import LEAD, Ask
 from tests.browser.desk import begin, button, choose_answer, press, reveal, reveal_unanswered, text
-from tests.browser.held import CRASHED, Held, crash, on_lesson, on_plan, tell_to_the_end
+from tests.browser.held import CONTEXT, CRASHED, Held, crash, on_lesson, on_plan, tell_to_the_end
 from tests.browser.spoken import LISTENING, spoken, wait_to_hear
 from tests.browser.test_access_class import LAPTOP_MAGNIFIED, QUESTION, SLIDE, times_heard
 
@@ -191,6 +191,10 @@ def test_the_window_shows_the_class_after_exploring_and_a_sentence_after_a_key(o
     expect_sentence(ada)
 
 
+HAS_HEALED = f"""() => {{ const {{store}} = {CONTEXT};
+  return store.range(store.oldest, store.head).findLast(e => e.kind === 'command')?.body[0] === 'heal' }}"""
+
+
 def test_a_challenge_is_solved_by_keyboard_in_a_short_window(open_page, served):
     held = on_lesson(open_page, served, "raft-survive", "rescue")
     held.play_at_reading_pace()
@@ -203,6 +207,7 @@ def test_a_challenge_is_solved_by_keyboard_in_a_short_window(open_page, served):
     ada.keyboard.press("Enter")
     expect(n1).to_have_class(CRASHED)
     ada.get_by_role("button", name="Heal the network").press("Enter")
+    ada.wait_for_function(HAS_HEALED)  # a move first asks the server for a verdict
     n1.press("Enter")
     expect(n1).not_to_have_class(CRASHED)
     ada.get_by_role("button", name="Let n1 time out").press("Enter")

@@ -61,7 +61,8 @@ def test_a_click_on_a_server_before_the_controls_have_loaded_counts(
         page.route("**/room/own-page.js", lambda route: held.append(route))
         page.goto(f"{served.address}/lessons/{step}")
         page.locator(".l-leave").click()
-        disc = page.locator('#stage[inert] [data-node="n3"] circle:visible').first
+        # The server's first picture takes no clicks. The page's own is there once the body is `seen`.
+        disc = page.locator('.seen #stage[inert] [data-node="n3"] circle:visible').first
         while not (box := disc.bounding_box()):  # the picture may just be replaced
             pass
         page.mouse.click(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)

@@ -238,7 +238,7 @@ def test_a_small_phone_shows_the_logs_beside_a_question(open_page, served):
     lead.get_by_role("button", name=text_of("class.predict.ask")).first.click()
     expect(ada.locator(".k-ways")).to_be_visible()
     expect(ada.locator("#stage .node.crashed")).to_have_count(1)
-    expect(ada.locator(".cell", has_text="no-op").last).to_be_in_viewport(ratio=1)
+    expect(ada.locator(".cell", has_text="no-op").last).to_be_in_viewport(ratio=0.999)
     expect(ada.locator('[data-server="n5"]')).not_to_contain_text("no-op")
 
 

@@ -64,6 +64,7 @@ def leader_of(page: Page) -> str:
 
 def heal(page: Page) -> None:
     """Time stands still in a story, so the key plans the repair, and *Go on* makes it."""
+    page.wait_for_function(f"() => {CONTEXT}.hands?.collectsMarks")  # until then, the key would heal at once
     page.keyboard.press("h")
     page.locator('[data-action="hands.clear"]').wait_for()
     page.locator(f"{GO_ON}:not(.settling)").click()

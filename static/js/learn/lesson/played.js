@@ -117,8 +117,7 @@ export class Played extends Aside {
     offerGestures(this);
   }
 
-  /** The tree beside the ring, where the challenge needs that too. */
-  /** A task names its clients, and only the tree prints their names. So a click there counts as one on the stage. */
+  /** Shows the tree beside the ring. Only the tree prints the clients' names, so a click there counts as one on the stage. */
   async showTree() {
     const {ctx} = this;
     const root = besideStage('lm-side lm-tree').appendChild(document.createElement('div'));
