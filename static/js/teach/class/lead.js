@@ -6,6 +6,7 @@ import {focusOn} from '../focus.js';
 import {AddToPlan} from './add-to-plan.js';
 import {downloads, endButton, homework, rankedQuestions, waysOut} from './afterwards.js';
 import {solutionCard, taskOf, wordElements} from './words.js';
+import {ClaimTeller} from './claim-teller.js';
 import {DeskClicker} from './clicker.js';
 import {inBrowser} from '../../core/keeping.js';
 import {withWaitNotice} from '../../core/loading.js';
@@ -21,7 +22,7 @@ import {deskLobby, joining, strays} from './joining.js';
 import {adoptStudentsStories, letRun, pausedNote} from './pacing.js';
 import {planCard} from './leadagenda.js';
 import {leadLines} from './leadspeech.js';
-import {connectTabs, placeLargeButtons, tellClaims} from './live-cluster.js';
+import {connectTabs, placeLargeButtons} from './live-cluster.js';
 import {pendingTrial} from './marks-question.js';
 import {MainButton} from './main-button.js';
 import {moderationButton} from './moderation.js';
@@ -59,6 +60,7 @@ export class LeadView {
     this.mainButton = new MainButton(this);
     this.remote = new DeskClicker(desk);
     /** One for each room. @type {Predicting|null} */ this.predicting = null;
+    /** One for each room. @type {ClaimTeller|null} */ this.claimTeller = null;
     /** Once a lecture has ended. @type {Rest|null} */ this.rest = null;
     this.isBusy = false;
     this.kind = 'choices';
@@ -97,14 +99,12 @@ export class LeadView {
     const {ctx} = desk;
     inBrowser.write(`quorumscope.class.${ctx.store.room.id}`, desk.id); // the room's own page leads back here
     this.predicting = new Predicting(desk);
+    this.claimTeller = new ClaimTeller(desk);
     connectTabs(this);
     if (desk.hasParts) ctx.i18n.more('detour').catch(() => {}); // offline: the desk does without that line
     // The player also resumes a story that this tab has led.
     playerOf(ctx).then(
-      player => {
-        adoptStudentsStories(desk, player);
-        tellClaims(desk, player);
-      },
+      player => adoptStudentsStories(desk, player),
       () => {},
     );
     ctx.playhead.addView({
@@ -157,11 +157,18 @@ export class LeadView {
     if (playsAfterwards || (poll && desk.model.screen.runGoesOn)) this.playIfRevealed();
   }
 
+  /** Whether the live cluster or its claim has yet to appear. The server's Next would leave it unseen. */
+  get isLiveClusterOpening() {
+    const {model, stage} = this.desk;
+    return model.everybody.isLive && !model.question && (!stage || this.claimTeller?.isPending);
+  }
+
   /** @param {import('./press-queue.js').Way} way */
   storyPress(way) {
     const {ctx, model, stage} = this.desk;
     if (way === 'next' && model.clip && model.screen.kind === 'lead-up' && stage?.player.due)
       return 'class.story.coming';
+    if (way === 'next' && this.isLiveClusterOpening) return 'class.story.coming';
     if (way === 'next' && stage && awaitsMarks(this.desk)) return 'class.story.coming';
     return stage && this.predicting && storyPress(storyState(ctx, model, this.predicting), way);
   }

@@ -4,7 +4,6 @@ import {BASE} from '../../core/base.js';
 import {isClaim} from '../../core/claims.js';
 import {h} from '../../core/dom.js';
 import {USUAL_SIZE, liveServiceOf} from '../../room/controls/servers.js';
-import {letRun} from './pacing.js';
 
 /** @import {LeadView} from './lead.js' */
 
@@ -69,21 +68,4 @@ function followLink(view, e) {
   if (page === 'show') ctx.takesClaim?.(claim);
   else if (isOnStage) ctx.showing.choose(service, picture ?? '');
   else goLive(view, service, picture);
-}
-
-/** Starts the narration of a claim (a *Show me…* demonstration) when the class arrives at it, once for each branch. No
- * other story starts automatically in a class.
- * @param {import('./desk.js').Desk} desk @param {import('../../figure/story/room-player.js').RoomPlayer} player of its room */
-export function tellClaims(desk, player) {
-  const {store, playhead, connection, lenses, showing} = player.ctx;
-  let told = '';
-  const draw = async () => {
-    const isReady = connection.state === 'open' && playhead.mayDrive && !lenses.isLoading(showing.names);
-    if (!isClaim(store) || !desk.model.everybody.isLive || !isReady || told === store.branch) return;
-    told = store.branch;
-    if (store.transport.story || store.actions.length || playhead.telling || player.isPreparing) return;
-    await player.ask('upcoming');
-    if (player.hasOwnStory) letRun(desk);
-  };
-  playhead.addView({draw});
 }
