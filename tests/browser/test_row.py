@@ -112,3 +112,14 @@ def test_the_forward_button_ignores_a_press_just_after_it_has_changed(open_page:
     hands.next.press("Enter")
     drawn(page)
     expect(page.locator(".is-stopped")).to_have_count(1)
+
+
+def test_the_forward_button_has_an_action_on_every_tab_during_a_fault(open_page: OpenPage) -> None:
+    hands = Hands(open_page("/live?show=zookeeper", LAPTOP, script=STEP_PACE, motion="reduce"))
+    hands.start_over()
+    page = hands.page
+    large_button(page, "crash-leader").click()
+    hands.begun()
+    for tab, service in (("Raft", "raft"), ("NWR", "quorum"), ("ZAB", "zookeeper")):
+        in_header(page, f'.lens-tab:text-is("{tab}")').click()
+        expect(page.locator(f'.forward-button[data-action^="invitation.{service}."]')).to_be_enabled()
