@@ -170,5 +170,6 @@ def _yield_to_the_server(niceness: int) -> None:
 if __name__ == "__main__":
     _yield_to_the_server(int(sys.argv[1]))
     collect_rarely()  # imports and searches make many objects, and hardly a cycle
-    signal.signal(signal.SIGINT, signal.SIG_IGN)  # Ctrl+C is meant for the server, which ends this process
+    for stop in (signal.SIGINT, signal.SIGTERM):  # these are meant for the server, which ends this process
+        signal.signal(stop, signal.SIG_IGN)
     serve_requests(sys.stdin.buffer, sys.stdout.buffer, int(sys.argv[2]), *sys.argv[3:])

@@ -85,10 +85,11 @@ def test_it_is_killed_before_the_server_when_memory_runs_out(process: WorkerProc
     assert Path(f"/proc/{ask(process, os.getpid)}/oom_score_adj").read_text() == "1000\n"
 
 
-def test_ctrl_c_is_meant_for_the_server(process: WorkerProcess) -> None:
-    """The terminal sends it to both, and the process would end with a traceback."""
+@pytest.mark.parametrize("stop", [signal.SIGINT, signal.SIGTERM])
+def test_a_signal_to_stop_is_meant_for_the_server(process: WorkerProcess, stop: signal.Signals) -> None:
+    """A terminal or a service manager sends it to both, and the work would be refused as too much."""
     id = ask(process, os.getpid)
-    os.kill(id, signal.SIGINT)
+    os.kill(id, stop)
     assert ask(process, os.getpid) == id
 
 
