@@ -114,12 +114,15 @@ def test_the_forward_button_ignores_a_press_just_after_it_has_changed(open_page:
     expect(page.locator(".is-stopped")).to_have_count(1)
 
 
-def test_the_forward_button_has_an_action_on_every_tab_during_a_fault(open_page: OpenPage) -> None:
+@pytest.mark.parametrize("fault", ["crash-leader", "cut"])
+def test_the_forward_button_has_an_action_on_other_tabs_during_a_fault(
+    open_page: OpenPage, fault: str
+) -> None:
     hands = Hands(open_page("/live?show=zookeeper", LAPTOP, script=STEP_PACE, motion="reduce"))
     hands.start_over()
     page = hands.page
-    large_button(page, "crash-leader").click()
+    large_button(page, fault).click()
     hands.begun()
-    for tab, service in (("Raft", "raft"), ("NWR", "quorum"), ("ZAB", "zookeeper")):
+    for tab, service in (("Raft", "raft"), ("Paxos", "paxos"), ("NWR", "quorum"), ("ZAB", "zookeeper")):
         in_header(page, f'.lens-tab:text-is("{tab}")').click()
         expect(page.locator(f'.forward-button[data-action^="invitation.{service}."]')).to_be_enabled()

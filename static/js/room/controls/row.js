@@ -179,23 +179,23 @@ class Row {
   }
 
   /** Returns what the main (forward) button offers while no story plays. That is usually the protocol's best
-   * experiment. If a fault has disabled it, it is a repair that the row does not already show. If a fault has taken its
-   * place, it is any action that is possible.
+   * experiment. If a fault has disabled it or taken its place, it is another action that is possible.
    * @returns {Offer|undefined} */
   offerAtRest() {
     const {actions, i18n} = this.ctx;
     if (this.offersCleanStart) return {action: 'branch.startOver', words: i18n.t('hands.clean'), isMain: true};
-    const {best} = this.invitations;
+    const {best, buttons} = this.invitations;
     const isPossible = best && actions.enabled(best.id) === true;
-    const chosen = isPossible ? best : (this.outOfSight.find(({name}) => isRepair(name)) ?? best ?? this.anyPossible);
+    const needsRepair = buttons.some(({name}) => isRepair(name));
+    const chosen = (!isPossible && (needsRepair || !best) && this.standIn) || best;
     return chosen && this.offerOf(chosen);
   }
 
-  /** An action button that can be pressed now. One from the row comes last, because it leaves a gap there. */
-  get anyPossible() {
-    const {buttons} = this.invitations;
-    const repairs = buttons.filter(({name}) => isRepair(name));
-    return [...this.outOfSight, ...repairs, ...buttons].find(({id}) => this.ctx.actions.enabled(id) === true);
+  /** The action button that replaces the best experiment. One from the row comes last, because it leaves a gap there. */
+  get standIn() {
+    const repairsFirst = (/** @type {Button[]} */ all) => [...all.filter(({name}) => isRepair(name)), ...all];
+    const candidates = [this.outOfSight, this.invitations.buttons].flatMap(repairsFirst);
+    return candidates.find(({id}) => this.ctx.actions.enabled(id) === true);
   }
 
   /** Returns the next action that the main (forward) button offers when a story ends and has no alternative outcome to
