@@ -1,11 +1,11 @@
-"""While a story is on its way, the desk's main button must not offer to leave it: a clicker would skip it."""
+"""A class in the live cluster: the clicker skips no coming story, and *Start over* begins anew."""
 
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.desk import begin, main_button, text
+from tests.browser.desk import begin, main_button, press, text
 from tests.browser.held import crash, on_lesson
-from tests.browser.pages import show_me
+from tests.browser.pages import large_button, show_me
 
 NOTE_LABELS = """
   window.labels = [];
@@ -30,9 +30,13 @@ def labels_until(lead, last):
     return lead.evaluate("labels.splice(0)")
 
 
+def go_live(lead, tab):
+    lead.get_by_role("link", name=tab, exact=True).click()
+    expect(lead.locator(f'.forward-button[data-action^="invitation.{tab.lower()}"]')).to_be_visible()
+
+
 def test_a_claim_is_told_before_the_way_back_is_offered(lead):
-    lead.get_by_role("link", name="2PC", exact=True).click()
-    expect(lead.locator('.forward-button[data-action^="invitation.2pc"]')).to_be_visible()
+    go_live(lead, "2PC")
     lead.evaluate(NOTE_LABELS)
     show_me(lead, "2pc-blocking").click()
     assert labels_until(lead, NEXT) == [BACK, COMING, NEXT]
@@ -46,3 +50,32 @@ def test_a_detours_story_goes_on_after_a_reload(lead):
     expect(main_button(lead)).to_have_text(predict)
     lead.reload()
     assert set(labels_until(lead, predict)) <= {COMING, predict}
+
+
+def test_start_over_tells_a_claim_again(lead):
+    go_live(lead, "2PC")
+    show_me(lead, "2pc-blocking").click()
+    expect(main_button(lead)).to_have_text(NEXT)
+    caption = lead.locator(".caption-words")
+    expect(caption).to_contain_text("c1 asks")
+    lead.keyboard.press("PageDown")
+    expect(lead.locator(".trail-marks .told")).to_have_count(2)
+    lead.locator(".start-over").click()
+    expect(lead.locator(".trail-marks .told")).to_have_count(1)
+    expect(caption).to_contain_text("c1 asks")
+    expect(main_button(lead)).to_have_text(NEXT)
+
+
+def test_start_over_waits_for_a_predictions_votes_and_then_ends_it(lead):
+    go_live(lead, "Raft")
+    large_button(lead, "crash-leader").click()
+    press(lead, "class.predict.ask")
+    expect(lead.locator(".k-question")).to_be_visible()
+    lead.locator(".start-over").click()
+    expect(lead.get_by_text(text("story.why.asking")).first).to_be_visible()
+    expect(lead.locator(".node.crashed")).to_have_count(1)
+    lead.keyboard.press("PageDown")
+    expect(lead.locator(".k-asked > .k-results")).to_be_visible()
+    lead.locator(".start-over").click()
+    expect(lead.locator(".node.crashed")).to_have_count(0)
+    expect(lead.locator(".k-question")).to_have_count(0)

@@ -5,9 +5,9 @@
 export const isClaim = ({room}) => Boolean(room?.config?.interruptible);
 
 /** Whether the room plays a claim (a *Show me…* demonstration) and a user has acted in it, so that the prepared
- * sentences may no longer be true.
+ * sentences may no longer be true. The *Start over* that has begun a branch changes nothing in it.
  * @param {import('./store.js').Store} store */
-export const isChangedClaim = store => isClaim(store) && (store.wasUsed || store.actions.length > 0);
+export const isChangedClaim = store => isClaim(store) && (store.wasUsed || store.actions.some(({left}) => !left));
 
 /** Returns the name of the claim (a *Show me…* demonstration) that the room plays, or '' if it plays none.
  * @param {{room?: import('../types.js').Room}} store */

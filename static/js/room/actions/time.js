@@ -121,8 +121,10 @@ const startOver = {
   id: 'branch.startOver',
   label: 'actions.start-over',
   group: 'time',
-  enabled: (/** @type {Ctx} */ ctx) =>
-    ctx.layers.hasQuiet || ctx.layers.mayResetClass() ? isOnline(ctx) : 'actions.why.unknown',
+  enabled(/** @type {Ctx} */ ctx) {
+    if (!ctx.layers.hasQuiet && !ctx.layers.mayResetClass()) return 'actions.why.unknown';
+    return ctx.layers.mayResetClass() && ctx.story?.awaitsAnswers ? 'story.why.asking' : isOnline(ctx);
+  },
   /** @param {Ctx} ctx @param {import('./action-log.js').Tab} [tab] to which Undo returns from a comparison */
   async run(ctx, tab) {
     const {selection, actions, i18n} = ctx;

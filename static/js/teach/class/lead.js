@@ -6,12 +6,10 @@ import {focusOn} from '../focus.js';
 import {AddToPlan} from './add-to-plan.js';
 import {downloads, endButton, homework, rankedQuestions, waysOut} from './afterwards.js';
 import {solutionCard, taskOf, wordElements} from './words.js';
-import {ClaimTeller} from './claim-teller.js';
 import {DeskClicker} from './clicker.js';
 import {inBrowser} from '../../core/keeping.js';
 import {withWaitNotice} from '../../core/loading.js';
 import {setupOf} from '../../learn/lesson/setup.js';
-import {playerOf} from '../../room/actions/common.js';
 import {PrivateLink} from './link.js';
 import {awaitsMarks, otherEnding, reachPose} from './experiment.js';
 import {grid} from './grid.js';
@@ -19,7 +17,7 @@ import {onTheirWay} from './flying.js';
 import {freeAnswers} from './freeanswers.js';
 import {badge, hands} from './hands.js';
 import {deskLobby, joining, strays} from './joining.js';
-import {adoptStudentsStories, letRun, pausedNote} from './pacing.js';
+import {letRun, pausedNote} from './pacing.js';
 import {planCard} from './leadagenda.js';
 import {leadLines} from './leadspeech.js';
 import {connectTabs, placeLargeButtons} from './live-cluster.js';
@@ -33,6 +31,7 @@ import {revealWarning, truthForm} from './reveal.js';
 import {Predicting} from './predicting.js';
 import {preview} from './preview.js';
 import {Rest} from './rest.js';
+import {RoomStories} from './room-stories.js';
 import {Roster} from './roster.js';
 import {Speech} from './speech.js';
 import {PressQueue} from './press-queue.js';
@@ -60,7 +59,7 @@ export class LeadView {
     this.mainButton = new MainButton(this);
     this.remote = new DeskClicker(desk);
     /** One for each room. @type {Predicting|null} */ this.predicting = null;
-    /** One for each room. @type {ClaimTeller|null} */ this.claimTeller = null;
+    /** One for each room. @type {RoomStories|null} */ this.stories = null;
     /** Once a lecture has ended. @type {Rest|null} */ this.rest = null;
     this.isBusy = false;
     this.kind = 'choices';
@@ -99,14 +98,9 @@ export class LeadView {
     const {ctx} = desk;
     inBrowser.write(`quorumscope.class.${ctx.store.room.id}`, desk.id); // the room's own page leads back here
     this.predicting = new Predicting(desk);
-    this.claimTeller = new ClaimTeller(desk);
+    this.stories = new RoomStories(desk);
     connectTabs(this);
     if (desk.hasParts) ctx.i18n.more('detour').catch(() => {}); // offline: the desk does without that line
-    // The player also resumes a story that this tab has led.
-    playerOf(ctx).then(
-      player => adoptStudentsStories(desk, player),
-      () => {},
-    );
     ctx.playhead.addView({
       draw: (_, {speech, all, hand, transport}) => (speech || all || hand || transport) && desk.draw(),
     });
@@ -157,10 +151,11 @@ export class LeadView {
     if (playsAfterwards || (poll && desk.model.screen.runGoesOn)) this.playIfRevealed();
   }
 
-  /** Whether the live cluster or its claim has yet to appear. The server's Next would leave it unseen. */
-  get isLiveClusterOpening() {
+  /** Whether a detour, the live cluster or their story has yet to appear. The server's Next would leave them unseen. */
+  get isOpening() {
     const {model, stage} = this.desk;
-    return model.everybody.isLive && !model.question && (!stage || this.claimTeller?.isPending);
+    const {isLive, detour, question} = model.everybody;
+    return (isLive || Boolean(detour)) && !question && (!stage || this.stories?.isPending);
   }
 
   /** @param {import('./press-queue.js').Way} way */
@@ -168,7 +163,7 @@ export class LeadView {
     const {ctx, model, stage} = this.desk;
     if (way === 'next' && model.clip && model.screen.kind === 'lead-up' && stage?.player.due)
       return 'class.story.coming';
-    if (way === 'next' && this.isLiveClusterOpening) return 'class.story.coming';
+    if (way === 'next' && this.isOpening) return 'class.story.coming';
     if (way === 'next' && stage && awaitsMarks(this.desk)) return 'class.story.coming';
     return stage && this.predicting && storyPress(storyState(ctx, model, this.predicting), way);
   }

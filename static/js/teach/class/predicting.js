@@ -5,6 +5,7 @@ import {bodyOf} from '../../core/events.js';
 import {shortServiceName} from '../../core/words.js';
 import {predictionFor, standaloneText, wordsOf} from '../../figure/story/prediction.js';
 import {experiment, onService, playerOf} from '../../room/actions/common.js';
+import {isAfterDeparture} from '../../room/hands/undo.js';
 import {Endings, isOtherEnding, outcomeOf} from './endings.js';
 import {commandsOf, isAsPlanned, reachPose, runsWithoutVote, useOwnSentences} from './experiment.js';
 import {inBothLanguages} from './languages.js';
@@ -61,12 +62,13 @@ export class Predicting {
     ctx.i18n.more('predictions').catch(() => {}); // offline: the question's words are fetched again when it is asked
   }
 
-  /** A prediction leaves with its protocol, and with Undo, which stands still on a new branch. */
+  /** A prediction leaves with its protocol, with *Start over*, and with Undo, which stands still on a new branch. */
   dismissIfLeft() {
     const {ctx, line, model} = this.desk;
     const before = this.shown;
     this.shown = {names: String(ctx.showing.names), branch: ctx.store.branch};
-    const isUndone = this.shown.branch !== before.branch && ctx.playhead.arrangement && !ctx.store.isPrivate;
+    const isNewBranch = this.shown.branch !== before.branch && !ctx.store.isPrivate;
+    const isUndone = isNewBranch && (ctx.playhead.arrangement || isAfterDeparture(ctx.store));
     if ((isUndone || this.shown.names !== before.names) && model.question?.predicts)
       line.say('dismiss').catch(() => {}); // another device was first
   }
