@@ -21,6 +21,7 @@ function queueWith(...outcomes) {
     await null;
     model.lead = {lecture: {turn: turn + 1, working: [], lacksAnswers: outcome === 'asks'}};
     model.everybody.warning = outcome === 'warns' ? 'class.ask.few' : '';
+    if (outcome === 'returns') model.everybody = {question: {phase: 'open'}};
     if (outcome === 'slow') mock.timers.tick(6000);
     if (outcome === 'offline') throw {code: 'offline'};
     return {stale: outcome === 'stale'};
@@ -59,6 +60,16 @@ test('no press is lost behind slow ones, or behind one that was sent again', asy
   assert.deepEqual(await press(5), Array(5).fill(true));
   mock.timers.reset();
 });
+
+for (const away of [{isLive: true}, {detour: {}}])
+  test(`a double press on the way back does not reveal the vote: ${Object.keys(away)}`, async t => {
+    const now = t.mock.method(performance, 'now', () => 1000);
+    const {model, press} = queueWith('returns');
+    model.everybody = away;
+    assert.deepEqual(await press(2), [true, false]);
+    now.mock.mockImplementation(() => 2000);
+    assert.deepEqual(await press(1), [true]);
+  });
 
 for (const outcome of ['warns', 'stale', 'asks'])
   test(`presses that wait are dropped, and later ones are not: ${outcome}`, async () => {

@@ -6,6 +6,10 @@
 
 /** A press waits this long for a connection. After that, nobody expects anything to come of it. */
 const EXPIRY_MS = 10_000;
+const DOUBLE_PRESS_MS = 500;
+
+/** Whether the class is in a detour or the live cluster. @param {import('./wire.js').Says['class']} everybody */
+const isAway = ({isLive, detour}) => Boolean(isLive || detour);
 
 export class PressQueue {
   /** @param {import('./line.js').ClassLine} line
@@ -16,6 +20,8 @@ export class PressQueue {
     this.onDropped = onDropped;
     this.inStory = inStory;
     /** @type {Promise<boolean>|null} the last press, until it has been carried out */ this.last = null;
+    /** Next is ignored until this time: a double press on the way back must not reveal the vote that waits there. */
+    this.settlesAt = 0;
   }
 
   /** @param {Way} way @param {string} [screen] the id to jump to
@@ -45,9 +51,13 @@ export class PressQueue {
     if (!model.lead.lecture) await this.nextPosition();
     const {lecture} = model.lead;
     if (!lecture || model.everybody.ended) return false;
+    if (way === 'next' && performance.now() < this.settlesAt) return false;
     const inStory = this.inStory(way);
     if (inStory) return (await inStory()) !== false;
+    const wasAway = isAway(model.everybody);
     const isTaken = await this.toServer(way, screen);
+    const isBackAtVote = wasAway && !isAway(model.everybody) && model.everybody.question?.phase === 'open';
+    if (isBackAtVote) this.settlesAt = performance.now() + DOUBLE_PRESS_MS;
     const {lacksAnswers, working} = model.lead.lecture ?? lecture;
     return isTaken && !model.everybody.warning && (way === 'back' || !(lacksAnswers || working.length));
   }
