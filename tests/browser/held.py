@@ -105,9 +105,9 @@ class Held:
 
     @property
     def screen(self) -> Screen:
+        """It is read on the server's loop, because a press stores the part first, and then the screen."""
         session = self.session
-        assert session.lecture is not None
-        return locate(session.lecture.screens, session.state, session.room).screen
+        return self.served.inside(lambda: locate(session.lecture.screens, session.state, session.room).screen)
 
     def _rest(self) -> tuple[int, float] | None:
         """The event and the time at which the driver's hand or the screen has left the picture."""
