@@ -92,7 +92,7 @@ export function rowsLayout(shot, ordered, width, height) {
     const {disc, gap} = sizes;
     if (!isPhone) return clientSeat({x: disc, y: (1.6 + 2 * place) * disc}, x - 1.4 * r, sizes);
     const limit = shot.clients.length > 1 ? ((place + 1) * width) / 2 : width;
-    return clientSeat({x: (place * width) / 2 + disc, y: 0.9 * disc}, limit - gap, sizes);
+    return clientSeat({x: (place * width) / 2 + 0.8 * disc, y: 0.9 * disc}, limit - gap, sizes);
   }
 
   return {
