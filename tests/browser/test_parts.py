@@ -138,6 +138,7 @@ def test_in_a_room_every_control_has_a_name_and_no_node_is_read_twice(
     page = open_page(make_room().driver, locale="zh-CN", motion="reduce")
     is_made_of_one_set(page)
     open_layers(page)
+    expect(page.locator("#transport .round.main")).to_have_accessible_name(re.compile(".+"))
     for lang in ("zh-CN", "en"):
         expect(page.locator("html")).to_have_attribute("lang", lang)
         heard = spoken(page)
