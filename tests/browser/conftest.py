@@ -13,6 +13,7 @@ from playwright.sync_api import (
     ConsoleMessage,
     Error,
     Frame,
+    FrameLocator,
     Locator,
     LocatorAssertions,
     Page,
@@ -47,12 +48,12 @@ WIDE, PROJECTOR, PHONE = sizes.WIDE, sizes.PROJECTOR, sizes.PHONE
 
 expect.set_options(timeout=PATIENCE_MS)
 
-_get_by_text = Page.get_by_text
 
-
-def _get_by_shown_text(page: Page, text: Any, **options: Any) -> Locator:
-    """The announcer repeats a page's words for some seconds, which would make a match ambiguous by chance."""
-    return _get_by_text(page, text, **options).and_(page.locator(":not(#announcer *)"))
+def _outside_announcer(find: Callable[..., Locator]) -> Callable[..., Locator]:
+    """The announcer repeats a page's words for some seconds, which would make a match ambiguous by chance.
+    It moves into an open dialog."""
+    outside = "xpath=self::*[not(ancestor::*[@id='announcer'])]"
+    return lambda *args, **options: find(*args, **options).locator(outside)
 
 
 def _of_visible_text(check: Callable[..., None], whole: bool) -> Callable[..., None]:
@@ -68,7 +69,8 @@ def _of_visible_text(check: Callable[..., None], whole: bool) -> Callable[..., N
     return checked
 
 
-Page.get_by_text = _get_by_shown_text  # type: ignore[method-assign]
+for scope in (Page, Frame, FrameLocator, Locator):
+    scope.get_by_text = _outside_announcer(scope.get_by_text)
 LocatorAssertions.to_have_text = _of_visible_text(LocatorAssertions.to_have_text, whole=True)
 LocatorAssertions.to_contain_text = _of_visible_text(LocatorAssertions.to_contain_text, whole=False)
 Page.goto = partialmethod(Page.goto, timeout=PATIENCE_MS)  # a server is slow to make its first page
