@@ -5,10 +5,14 @@ How people come to these pages by hand is for a few tests: all others begin wher
 
 from __future__ import annotations
 
+import asyncio
 import re
 import time
+from collections.abc import Iterator
+from contextlib import contextmanager
 from functools import partial
 from typing import Any
+from unittest import mock
 
 from playwright.sync_api import Page, expect
 
@@ -81,6 +85,18 @@ class Held:
     def play_at_reading_pace(self) -> None:
         """By default, every sentence waits for the lead."""
         self.lead.evaluate(f"{CONTEXT}.story.changeSpeed('read')")
+
+    @contextmanager
+    def on_slow_disk(self) -> Iterator[None]:
+        """Pages show where a press has led a second before it is acknowledged."""
+        is_stored = self.session.is_stored
+
+        async def is_stored_late() -> bool:
+            await asyncio.sleep(1)
+            return await is_stored()
+
+        with mock.patch.object(self.session, "is_stored", is_stored_late):
+            yield
 
     def cut_off(self, page: Page) -> None:
         """The first student's connection, until its page calls `goOn`."""

@@ -86,3 +86,14 @@ test('a lead whose page is loading again is not away', () => {
   };
   assert.deepEqual([isAway(false, 500), isAway(false, 60_000), isAway(true, 60_000)], [false, true, false]);
 });
+
+test('a desk waits for the words of Next at a new turn, and a student for nothing', () => {
+  const [desk, phone] = [new ClassModel('lead'), new ClassModel('student')];
+  desk.receive({type: 'class', turn: 3});
+  desk.receive({type: 'lead', lecture: {turn: 3}});
+  assert.equal(desk.awaitsLecture, false);
+  for (const model of [desk, phone]) model.receive({type: 'class', turn: 4});
+  assert.deepEqual([desk.awaitsLecture, phone.awaitsLecture], [true, false]);
+  desk.receive({type: 'lead', lecture: {turn: 4}});
+  assert.equal(desk.awaitsLecture, false);
+});

@@ -10,7 +10,7 @@ function queueWith(...outcomes) {
   const [turns, dropped] = [[], []];
   const model = {
     lead: {lecture: {turn: 0, working: []}},
-    everybody: {},
+    everybody: {turn: 0},
     subscribe(listener) {
       const timer = setTimeout(listener, 0, 'lead');
       return () => clearTimeout(timer);
@@ -20,7 +20,7 @@ function queueWith(...outcomes) {
     const outcome = outcomes[turns.push(turn) - 1];
     await null;
     model.lead = {lecture: {turn: turn + 1, working: [], lacksAnswers: outcome === 'asks'}};
-    model.everybody.warning = outcome === 'warns' ? 'class.ask.few' : '';
+    Object.assign(model.everybody, {turn: turn + 1, warning: outcome === 'warns' ? 'class.ask.few' : ''});
     if (outcome === 'returns') model.everybody = {question: {phase: 'open'}};
     if (outcome === 'slow') mock.timers.tick(6000);
     if (outcome === 'offline') throw {code: 'offline'};
@@ -40,13 +40,15 @@ test('quick presses each name the turn that the one before has led to', async ()
   assert.deepEqual(turns, [0, 1, 2]);
 });
 
-test('a press after a warning counts, also if the press that caused it is not acknowledged yet', async () => {
-  const {model, turns, press} = queueWith('warns');
-  const first = press(1);
-  model.everybody.warning = 'class.ask.few';
-  await Promise.all([first, press(1)]);
-  assert.deepEqual(turns, [0, 1]);
-});
+for (const outcome of ['warns', 'stale', 'asks'])
+  test(`a press at a new turn counts, also before the press that led there is acknowledged: ${outcome}`, async () => {
+    const {model, turns, dropped, press} = queueWith(outcome);
+    const early = press(2);
+    model.everybody.turn = 1;
+    await Promise.all([early, press(1)]);
+    assert.deepEqual(turns, [0, 1]);
+    assert.equal(dropped.length, 1);
+  });
 
 test('a press whose answer was lost is sent again with its old turn', async () => {
   const {turns, press} = queueWith('offline', 'stale');

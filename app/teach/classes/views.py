@@ -43,6 +43,7 @@ def view_for_all(state: ClassState) -> dict[str, Any]:
         "hands": sum(p.hand > 0 for p in here),
         "solved": Counter(p.solved for p in solvers),
         "solvedAway": Counter(p.solved for p in solvers if not p.is_connected),
+        "turn": state.turn,
         "waits": state.waits,
         "lead": state.leads > 0,
         "locked": state.locked,

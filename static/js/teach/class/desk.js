@@ -181,6 +181,7 @@ export class Desk {
   }
 
   drawNow() {
+    if (this.model.awaitsLecture && this.line.state === 'open') return;
     keepingFocus(root, () => {
       this.practice?.update();
       render(this.template(), root);

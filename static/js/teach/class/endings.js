@@ -64,8 +64,9 @@ export class Endings {
     return screen.kind === 'experiment' && !question && isOtherEnding(this.desk);
   }
 
+  /** @returns {Promise<false>} no waiting press may skip its first sentence */
   showOther() {
-    return this.repeat(() => this.desk.ctx.actions.run('hands.other-ending'));
+    return this.repeat(() => this.desk.ctx.actions.run('hands.other-ending')).then(() => false);
   }
 
   /** The first ending's branch is gone, so it is run again, to its result and explanation.
@@ -89,7 +90,7 @@ export class Endings {
     });
   }
 
-  /** @param {() => unknown} give @returns {Promise<false>} presses that have waited meanwhile do not count */
+  /** @param {() => unknown} give @returns {Promise<boolean>} whether that has worked */
   async repeat(give) {
     const {desk} = this;
     const giveAndTell = async () => {
@@ -97,8 +98,8 @@ export class Endings {
       await (await playerOf(desk.ctx)).request;
     };
     this.isRepeating = true;
-    await desk.reportErrors(giveAndTell()).finally(() => (this.isRepeating = false));
+    const hasWorked = await desk.reportErrors(giveAndTell()).finally(() => (this.isRepeating = false));
     desk.draw();
-    return false;
+    return hasWorked;
   }
 }

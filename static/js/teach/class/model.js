@@ -76,6 +76,11 @@ export class ClassModel extends Emitter {
     return {count: solved[step] ?? 0, of: here + (solvedAway[step] ?? 0)};
   }
 
+  /** Whether the message `class` has brought a new turn, and the `lead` that follows it has yet to say what Next does there. */
+  get awaitsLecture() {
+    return Boolean(this.lead.lecture && this.everybody?.turn > this.lead.lecture.turn);
+  }
+
   /** The server's time. */
   get serverTime() {
     return Date.now() - this.skew;

@@ -22,16 +22,22 @@ export class PressQueue {
     /** @type {Promise<boolean>|null} the last press, until it has been carried out */ this.last = null;
     /** Next is ignored until this time: a double press on the way back must not reveal the vote that waits there. */
     this.settlesAt = 0;
+    /** The class's turn when the latest press began to be carried out. */
+    this.turnBeforePress = this.turn;
+  }
+
+  get turn() {
+    return this.line.model.everybody?.turn;
   }
 
   /** @param {Way} way @param {string} [screen] the id to jump to
    * @returns {Promise<boolean>} whether the presses that wait behind it still count. They do not if the class has not moved,
    * or has come to a vote, which nobody means to reveal unseen */
   press(way, screen = '') {
-    // A warning can be on screen before its press is acknowledged. A press that follows it is meant.
-    const seen = this.line.model.everybody?.warning;
+    // The screens show where a press has led before it is stored and acknowledged. A press that follows that is meant.
+    const seen = this.turn;
     const carryOutIf = async (/** @type {boolean} */ hasMoved) => {
-      const counts = hasMoved || Boolean(seen && seen === this.line.model.everybody.warning);
+      const counts = hasMoved || (seen !== this.turnBeforePress && seen === this.turn);
       if (!counts) this.onDropped();
       return counts && this.carryOut(way, screen);
     };
@@ -50,6 +56,7 @@ export class PressQueue {
     const {model} = this.line;
     if (!model.lead.lecture) await this.nextPosition();
     const {lecture} = model.lead;
+    this.turnBeforePress = this.turn;
     if (!lecture || model.everybody.ended) return false;
     if (way === 'next' && performance.now() < this.settlesAt) return false;
     const inStory = this.inStory(way);

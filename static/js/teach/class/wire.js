@@ -53,7 +53,7 @@
  * @property {{id: string, code: string, title: Text, room: string, now: number, here: number, seats: number, following: number, hands: number, solved: Counts, solvedAway: Counts, waits: boolean,
  *   lead: boolean, led: number, locked: boolean, devices: boolean, ended: boolean, alone: boolean, until: number, plays: boolean, nodes: string[],
  *   teams: Counts|null, players: Record<string, Named>, driver: Named|null, question: Question|null, plan: Progress|null, isLive: boolean,
- *   shared: Written[]|null, cluster: boolean, mayExplore: boolean, detour: (At & {playing: boolean, beat: number|null})|null, days: number, skills: number,
+ *   shared: Written[]|null, turn: number, cluster: boolean, mayExplore: boolean, detour: (At & {playing: boolean, beat: number|null})|null, days: number, skills: number,
  *   countsChallenges: boolean, hasLessons: boolean, moderates: boolean, warning: string, ballots: Ballot[], ways: Record<string, Record<string, string[]>>}} class
  * @property {Named & {hand: boolean, follows: boolean, node: string, solved: string, removed: boolean, merged: boolean,
  *   answer: {question: string, round: number, value: string}|null, first: string|null, response: {question: string, value: Response}|null,
