@@ -74,8 +74,8 @@ class Hands:
 
     def read_on(self) -> None:
         before = self.page.evaluate(SHOWN)
-        skip = self.page.locator(".is-asking .ask-first .quiet")  # a question lies over the forward button
-        (skip if skip.count() else self.next).click()
+        skip = self.page.locator(".is-asking .ask-first .quiet")  # a question hides the forward button
+        skip.or_(self.next).filter(visible=True).click()
         self.page.wait_for_function(f"before => String(({SHOWN})()) !== String(before)", arg=before)
 
     def lose(self, *links: str) -> None:

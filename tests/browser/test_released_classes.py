@@ -52,6 +52,7 @@ def test_an_open_question_is_revealed(lead, name, right):
 @pytest.mark.parametrize("name", ["detour"])
 def test_a_detour_leads_back_to_its_lesson(lead):
     expect(lead.locator(".node.crashed")).to_have_attribute("data-node", "n3")
+    expect(main_button(lead)).to_have_text(text("class.detour.lesson"))
     lead.keyboard.press("PageDown")
     expect(lead.locator(".node.crashed")).to_have_count(0)
 
