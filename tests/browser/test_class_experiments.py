@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import Room
-from tests.browser.hands import Hands
+from tests.browser.hands import STEP_PACE, Hands
 from tests.browser.held import CONTEXT, PLAYHEAD, Held, crash, on_plan, on_room
 from tests.browser.sizes import LAPTOP, PHONE
 from tests.browser.test_evening import go_to_screen
@@ -140,7 +140,7 @@ def test_a_pasted_link_is_held_to_both_endings(open_page, served):
     lead.locator(".danger").click()
     links = ada.get_by_role("link", name="Watch the experiment again")
     expect(links).to_have_count(2)
-    reader = open_page(links.last.get_attribute("href"), PHONE, motion="reduce")
+    reader = open_page(links.last.get_attribute("href"), PHONE, script=STEP_PACE, motion="reduce")
     expect(caption(reader)).to_contain_text("c1 sends x=8")
 
 
@@ -307,7 +307,7 @@ def test_a_students_link_from_an_improvised_class_opens_that_experiment(open_pag
     lead.get_by_role("button", name="End the class").click()
     lead.locator(".danger").click()
     link = ada.get_by_role("link", name="Watch the experiment again").get_attribute("href")
-    reader = open_page(link, PHONE, motion="reduce")
+    reader = open_page(link, PHONE, script=STEP_PACE, motion="reduce")
     expect(caption(reader)).to_have_text(said)
     expect(reader.locator(".node.crashed")).to_contain_text("n2")
 

@@ -3,6 +3,7 @@
 from playwright.sync_api import expect
 
 from tests.browser.conftest import Room
+from tests.browser.hands import STEP_PACE
 from tests.browser.held import Held, crash, on_room
 from tests.browser.sizes import LAPTOP, PHONE
 from tests.browser.test_class_experiments import ON_ONE_FOLLOWER, caption, forward, press, read_to_the_end
@@ -53,6 +54,6 @@ def test_a_student_finds_the_class_and_an_experiment_without_a_vote_in_chinese(o
         expect(links).to_have_count(2)
     expect(links.last).to_contain_text("n2 宕机")
     expect(links.last).to_contain_text("n3 宕机")
-    reader = open_page(links.last.get_attribute("href"), PHONE, motion="reduce")
+    reader = open_page(links.last.get_attribute("href"), PHONE, script=STEP_PACE, motion="reduce")
     expect(caption(reader)).to_contain_text("n2")
     expect(reader.locator(".node.crashed")).to_have_count(1)

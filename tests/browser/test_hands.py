@@ -91,7 +91,6 @@ def test_a_link_tells_each_action_on_its_tab(enter, open_page, served):
     reader = open_shared(hands, open_page, served)
     expect(tab(reader)).to_have_text("2PC")
     assert reader.story() == [*stories[0], *stories[1]]
-    reader.next.click()  # the last answer is still in flight
     reader.page.get_by_text(TEXTS["hands.link.yours"]).wait_for()
     expect(tab(reader)).to_have_text("Paxos")  # the answer stays until the reader acts
     reader.next.click()
