@@ -9,6 +9,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.browser.conftest import PHONE, PROJECTOR, WIDE, OpenPage, Room
+from tests.browser.held import CONTEXT
 from tests.browser.lasting import kept_open, room_at
 from tests.browser.pages import (
     DETAILS_ON,
@@ -188,6 +189,7 @@ def test_the_keyboard_reaches_everything(open_page: OpenPage, room: Room) -> Non
     assert page.evaluate("document.activeElement.dataset.node") == "n1"
     page.keyboard.press("c")
     expect(page.locator('.node.crashed[data-node="n1"]')).to_be_visible()
+    page.wait_for_function(f"() => {CONTEXT}.hands?.collectsMarks")
     page.keyboard.press("c")  # time stands still in a story, so the restart is planned
     expect(page.locator(".plan")).to_have_count(1)
     page.locator(".forward-button:not(.settling)").press("Enter")
