@@ -64,7 +64,7 @@ export class Endings {
     return screen.kind === 'experiment' && !question && isOtherEnding(this.desk);
   }
 
-  /** @returns {Promise<false>} no waiting press may skip its first sentence */
+  /** @returns {Promise<false>} the second half of a double press would skip its first sentence */
   showOther() {
     return this.repeat(() => this.desk.ctx.actions.run('hands.other-ending')).then(() => false);
   }
