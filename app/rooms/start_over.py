@@ -47,14 +47,18 @@ def fresh_for_everybody(
     record: Record, audience: Audience, viewer: Viewer, settings: Settings, is_live: bool
 ) -> Branch:
     """Return such a branch for the room. Raises Refused unless the viewer drives it, in a class as its
-    lead. A class tells no opening story, so its cluster has elected its leaders already."""
+    lead. A class tells no opening story, so its cluster has elected its leaders already. Its claim stands
+    still until the desk begins to tell it."""
     if not viewer.drives or audience.class_driver not in (None, "lead"):
         raise Refused("not-driver")
     record.tree.make_way()
     timeline = Timeline(record.config, settings.max_events)
-    if audience.class_driver is not None and (is_live or record.config.scenario is None):
+    is_class = audience.class_driver is not None
+    if is_class and (is_live or record.config.scenario is None):
         timeline.advance(OPENING_US)
-    return Branch(record.tree.next_name(), timeline)
+    branch = Branch(record.tree.next_name(), timeline)
+    branch.playing = not (is_class and record.config.interruptible)
+    return branch
 
 
 class OpeningZnodes:

@@ -12,6 +12,7 @@ from app.rooms.repairs import GONE
 from app.server.live_room import make_live
 from app.settings import Settings
 from app.sim.errors import Refused
+from app.sim.show_me import claims
 from tests.rooms.people import TOKEN, Person, make_room
 from tests.rooms.test_persistence import server
 
@@ -289,6 +290,15 @@ def test_start_over_asks_only_about_sessions_and_znodes_that_somebody_has_made()
     page.room.clock.external.append(Mock(count_told_after=lambda _: 2))
     refusal = refusal_of(lambda: page.start_over(everybody=True, careful=True))
     assert (refusal.code, refusal.params) == ("removes-data", {"sessions": 2, "znodes": 1})
+
+
+@pytest.mark.parametrize("is_class", [False, True])
+def test_after_start_over_a_classs_claim_waits_for_its_desk(is_class):
+    room = make_room(claims()["2pc-blocking"].scenario.config)
+    room.audience.set_class_driver("lead" if is_class else None)
+    Page(room, "d", drives=True, seat="lead" if is_class else "").start_over(everybody=True)
+    room.tick(1)
+    assert (room.tree.current.id, room.tree.current.timeline.time == 0) == ("b2", is_class)
 
 
 def test_a_reset_is_not_undone_over_somebody_elses_work():

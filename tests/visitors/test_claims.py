@@ -124,3 +124,22 @@ def test_a_touch_ends_its_sentences_and_undo_brings_them_back(claim: Claim, brow
     visitor.look_for(1)
     visitor.look(control=("time.go", None))
     assert visitor.look_until(lambda: plain(visitor.page.caption) == written[-1], 50), visitor.said
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize("seconds", [1, 20])
+@pytest.mark.parametrize(("control", "first"), [("branch.startOver", 1), ("hands.undo", 2)])
+def test_a_slow_page_skips_no_sentence(control: str, first: int, seconds: int, browser: Browser) -> None:
+    """The room runs on until the page holds its clock. In 20 seconds it has passed the last sentence."""
+    claim = claims()["2pc-blocking"]
+    visitor = at_sentence(claim, browser, 2)
+    browser.draw(ask="asQuietRoom")
+    visitor.look(control=("node.click", "n2"))
+    visitor.look_for(1)
+    visitor.look(control=(control, None))
+    visitor.look_for(0.2)
+    visitor.room.tick(seconds)
+    assert visitor.look_until(lambda: visitor.page.step is not None, 1)
+    visitor.said = [visitor.page.caption]
+    assert visitor.look_until(lambda: visitor.page.is_over, LONGEST_SECONDS)
+    assert list(map(plain, visitor.said)) == list(map(plain, sentences_of(claim)[first - 1 :]))

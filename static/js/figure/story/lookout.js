@@ -21,6 +21,8 @@ export class Lookout {
     /** The place of the last look-ahead, and the last event that has been searched for commands. */
     this.place = '';
     this.seq = ctx.store.head;
+    /** The virtual time since which the room has run untold here, although this page tells stories. */
+    this.untoldSince = ctx.store.now;
     /** The id of the room in which it has looked before. */
     this.room = '';
     /** The latest look-ahead in which there was nothing to tell. @type {Future|null} */
@@ -38,10 +40,12 @@ export class Lookout {
 
   /** @param {string} place */
   isDue(place) {
-    const {store, playhead} = this.ctx;
+    const {store, playhead, story} = this.ctx;
     const hasCommand = store.range(this.seq + 1, store.head).some(({kind}) => kind === 'command');
     if (hasCommand || place !== this.place)
       Object.assign(this, {quietUntil: 0, notBefore: playhead.wall() + SETTLE_MS});
+    const tellsStories = playhead.paced || story?.led;
+    if (place !== this.place || !tellsStories || store.transport.story?.holds) this.untoldSince = store.now;
     Object.assign(this, {place, seq: store.head});
     if (store.transport.rests) return false; // a story would wake the branch
     return playhead.wall() >= this.notBefore && store.now + MARGIN_US > this.quietUntil;

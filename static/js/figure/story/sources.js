@@ -173,7 +173,9 @@ async function upcoming(player, _, isWanted) {
   const {place} = player;
   const isFirst = lookout.isNewRoom(store.room.id) && Boolean(store.room.config.scenario) && store.now < FRESH_US;
   const future = await lookout.look(() => lookAhead(ctx, undefined, true));
-  if (isClaim(store) && future.events.some(({kind}) => kind === 'say')) return restOfClaim(ctx);
+  const {untoldSince} = lookout;
+  const claim = isClaim(store) && hasSentenceAfter(untoldSince, store, future) && (await restOfClaim(ctx, untoldSince));
+  if (claim) return claim;
   lookout.uneventful = future;
   const settle = () => (isWanted() && place === player.place ? skipToSettled(player, future) : NOTHING);
   if (!future.hasNews && !isFirst) return settle();
@@ -200,9 +202,14 @@ async function planOfClaim(ctx, origin, future) {
   return (await import('./claim.js')).claimPlan(ctx, origin, future);
 }
 
-/** Returns the story of a scripted demonstration (a claim), positioned at the room's current time. It is used when the page
- * opens, and after Undo of the action that interrupted the script. @param {Ctx} ctx @returns {Promise<Answer>} */
-async function restOfClaim(ctx) {
+/** Whether the room's script says something after that time. @param {number} time @param {Ctx['store']} store @param {Future} future */
+const hasSentenceAfter = (time, store, future) =>
+  [...store.range(1, future.seq), ...future.events].some(it => it.kind === 'say' && it.time > time);
+
+/** Returns the story of a scripted demonstration (a claim) when the page opens, after *Start over*, and after Undo of the
+ * action that interrupted the script. The room runs on until the page holds its clock, so the story may begin in its past.
+ * @param {Ctx} ctx @param {number} time at which it begins @returns {Promise<Answer|null>} null if a user has acted */
+async function restOfClaim(ctx, time) {
   const {store, showing} = ctx;
   const [future] = await Promise.all([
     lookAhead(ctx, FAR_SPAN_US),
@@ -210,12 +217,12 @@ async function restOfClaim(ctx) {
     store.ensureRange(1, store.head),
   ]);
   const plan = await planOfClaim(ctx, {since: 0, began: 0, actions: [], ...extentOf(future)}, future);
-  if (!plan) return NOTHING;
+  if (!plan) return null;
   const index = Math.max(
     0,
-    plan.beats.findIndex(beat => endOf(beat) >= store.now),
+    plan.beats.findIndex(beat => endOf(beat) >= time),
   );
-  return {outcome: 'leading', plan, future, index, elapsedMs: msUntil(plan.beats[index], store.now)};
+  return {outcome: 'leading', plan, future, index, elapsedMs: msUntil(plan.beats[index], time)};
 }
 
 /** A story that was left for another tab has not settled the cluster. If this tab has nothing to tell, that time is skipped.
