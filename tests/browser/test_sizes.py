@@ -5,6 +5,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from app.sim.show_me import claims
 from tests.browser.conftest import PHONE
+from tests.browser.desk import main_button, text
 from tests.browser.held import CRASHED, on_plan
 from tests.browser.test_class_tabs import SLIDE, VOTE, stage, tab
 
@@ -52,6 +53,7 @@ def test_a_class_visits_a_size_and_a_claim_and_the_clicker_leads_back_to_the_vot
     lead.locator(".show-me > summary").click()
     lead.locator('.show-me a[href$="/show/znodes-sequential"]').click()
     expect(wall.locator(".k-claim")).to_have_text(claims()["znodes-sequential"].scenario.title["en"])
+    expect(main_button(lead)).to_have_text(text("story.go"))  # the sentence is there before its story
     for step in claims()["znodes-sequential"].scenario.config.script:
         if step.say:
             for page in pages:
