@@ -21,7 +21,7 @@ LEFT_TO_CI = (
     "tests/teach/lti/",
 )
 """The costliest folders. `make test` has only their tests that are marked `basic`."""
-WHOLE_IN_CI = ("tests/released/", "tests/browser/test_released_", "tests/storage/test_faults.py")
+WHOLE_IN_CI = ("tests/released/", "tests/browser/test_released_storage.py")
 """They guard what users have stored, so even their slow tests run for every change."""
 
 

@@ -52,7 +52,7 @@ def test_what_a_module_fetches_later_is_served() -> None:
     assert {it.relative_to(STATIC).as_posix() for it in files} <= fetched_later()
 
 
-@pytest.mark.ci
+@pytest.mark.slow
 def test_imports_are_found_in_the_text() -> None:
     """Without reading it as a program, as `closure` does."""
     assert [name for name in MODULES if names_with_imports([name]) != closure([name]).keys()] == []
@@ -248,7 +248,7 @@ def test_a_minified_program_does_the_same(tmp_path: Path) -> None:
     assert results([minify(body.encode()).decode() for body in SPACE_MATTERS]) == results(SPACE_MATTERS)
 
 
-@pytest.mark.ci
+@pytest.mark.slow
 @for_each("name", MODULES)
 def test_a_minified_module_has_the_same_syntax_tree(name: str) -> None:
     it = module(name)

@@ -72,6 +72,7 @@ def test_tab_and_enter_pose_an_experiment(enter):
     hear_the_answer(hands)
 
 
+@pytest.mark.slow
 def test_m_and_the_menu_pose_the_same_experiment_after_reading_with_the_arrows(enter):
     hands = enter(STEP_PACE)
     page = hands.page
@@ -149,6 +150,7 @@ def ask_for_the_other_ending(hands: Hands) -> str:
     return question
 
 
+@pytest.mark.slow
 def test_the_other_ending_of_a_button_has_its_own_question_also_in_a_link(enter, open_page, served):
     hands = enter(STEP_PACE)
     page = hands.page
@@ -178,6 +180,7 @@ def test_the_other_ending_of_a_button_has_its_own_question_also_in_a_link(enter,
     assert hear_the_situation(page).startswith(second)
 
 
+@pytest.mark.slow
 def test_a_link_is_heard_in_order_and_ends_in_the_present(open_page):
     link = EXPERIMENTS["raft-after"]["link"]
     page = open_page(link, (1366, 640), ready=False, script=LISTENING, motion="reduce")

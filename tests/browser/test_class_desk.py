@@ -56,6 +56,7 @@ def test_the_desk_is_whole_on_a_laptop_and_ends_with_the_results(open_page, serv
     expect(lead.locator(":is(.bottom, .lens-tab, .node, .undo):visible")).to_have_count(0)
 
 
+@pytest.mark.slow
 def test_a_scenario_and_a_skipped_vote_are_sentences_on_the_wall(open_page, served):
     scenario = {"kind": "scenario", "minutes": 1, "scenario": "10-all-vote-yes"}
     lesson = {"lesson": "zk-purpose", "from": "change", "to": "change", "hide": ["change/vote"]}

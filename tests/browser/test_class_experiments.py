@@ -201,6 +201,7 @@ def vote_and_run(held, wall, ada, answer):
     run_to_its_end(held.lead, wall)
 
 
+@pytest.mark.slow
 def test_where_timing_decides_a_clicker_reaches_both_endings(open_page, served):
     held = on_plan(open_page, served, {"kind": "experiment", "minutes": 5, "moment": ON_ONE_FOLLOWER}, END)
     lead, wall, ada = held.lead, held.projector(), held.phone("Ada")

@@ -1,5 +1,6 @@
 """An experiment goes from the room into a plan, through a class, and home with a student."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import Room
@@ -33,6 +34,7 @@ def test_share_adds_an_experiment_to_a_new_plan_and_then_to_the_same(open_page, 
     assert len(Held(open_page, served, page).session.state.parts) == 2
 
 
+@pytest.mark.slow
 def test_a_student_finds_the_class_and_an_experiment_without_a_vote_in_chinese(open_page, served):
     held = on_room(open_page, Room(served, services=["raft"]), after=1_000_000)
     lead, ada = held.lead, held.phone("Ada", locale="zh-CN")

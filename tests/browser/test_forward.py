@@ -74,6 +74,7 @@ def test_on_a_phone_forward_and_pause_are_large_and_stay_in_place(enter):
         assert 0 <= box["left"] < box["right"] <= PHONE[0]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("service", ["raft", "2pc", "paxos"])
 def test_back_shows_the_frame_as_it_was_until_pause(enter, service):
     hands = enter(service)
@@ -140,6 +141,7 @@ def test_space_stops_time_on_the_button_that_began_the_story(enter):
     expect(page.locator(".plan")).to_have_count(1)
 
 
+@pytest.mark.slow
 def test_an_experiment_is_posed_and_its_link_is_read_by_ear(enter, open_page, served):
     hands = enter()
     page = hands.page
@@ -167,6 +169,7 @@ def test_an_experiment_is_posed_and_its_link_is_read_by_ear(enter, open_page, se
     assert situation(reader).count(question) > 1
 
 
+@pytest.mark.slow
 def test_quick_presses_of_next_stop_at_the_answer(enter):
     hands = enter()
     page = hands.page
@@ -192,6 +195,7 @@ def test_quick_presses_of_next_stop_at_the_answer(enter):
     expect(hands.caption).to_contain_text("nobody hears")
 
 
+@pytest.mark.slow
 def test_a_blocked_transfer_is_undecided_and_has_its_accounts(enter):
     hands = enter("2pc")
     large_button(hands.page, "crash-after-votes").press("Enter")

@@ -54,6 +54,7 @@ def test_one_press_shows_the_other_ending_also_to_a_reader(enter, open_page, ser
         expect(one.next).not_to_contain_text("What if")
 
 
+@pytest.mark.slow
 def test_a_phone_gets_both_endings_across_a_reload_and_shares_one(enter, open_page, served):
     hands = enter(size=PHONE, has_touch=True, motion="reduce")
     reach_only_n2(hands)
@@ -76,6 +77,7 @@ def test_a_phone_gets_both_endings_across_a_reload_and_shares_one(enter, open_pa
     expect(reader.page.locator('.message-target[aria-pressed="true"]')).to_have_count(3)
 
 
+@pytest.mark.slow
 def test_a_link_tells_each_action_on_its_tab(enter, open_page, served):
     def tab(hands: Hands):
         return hands.page.locator(".lens-tab.on")
@@ -196,6 +198,7 @@ def test_a_detour_that_begins_too_early_can_step_on(open_page):
     expect(hands.caption).to_contain_text("reaches only n4 and n5")
 
 
+@pytest.mark.slow
 def test_the_wall_shows_what_the_desk_arranges(open_page, served):
     held = on_lesson(open_page, served, "raft-election", "heartbeats")
     lead, wall = held.lead, held.projector_beside_lead()

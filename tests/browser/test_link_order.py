@@ -18,6 +18,7 @@ def opened(open_page, name, pace=STEP_PACE):
     return page
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["raft-before", "raft-after"])
 def test_the_verdict_comes_with_the_answer_and_not_before(open_page, name):
     page = opened(open_page, name)

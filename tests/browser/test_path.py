@@ -39,6 +39,7 @@ def test_a_path_opens_with_the_problem_leaves_out_steps_and_ends_with_the_rules(
     expect(page.locator("[data-lesson='3pc-partition'].done")).to_have_count(0)
 
 
+@pytest.mark.slow
 def test_a_topic_closes_with_a_prediction_that_leads_to_the_next_lesson(open_page):
     asked = topics()["3pc"].prediction
     page = lesson(open_page, "/lessons/3pc-partition?path=short#path.rules")

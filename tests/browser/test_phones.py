@@ -66,6 +66,7 @@ def press_in_shop(phone: Phone, name: str) -> None:
     read_story(phone)
 
 
+@pytest.mark.slow
 @on_every_phone(ROUNDS, ("shop-split", SMALL_PHONE, "en"), ("shop-close", SIDEWAYS, "zh"))
 def test_a_round(open_page: OpenPage, served: Served, name: str, size: Size, lang: str) -> None:
     phone = open_phone(open_page, f"/lessons/{name}", size, lang)
@@ -96,6 +97,7 @@ ROUTES = {
 }
 
 
+@pytest.mark.slow
 @on_every_phone(ROUTES, ("first", SMALL_PHONE, "en"))
 def test_build_it(open_page: OpenPage, name: str, size: Size, lang: str) -> None:
     phone = open_phone(open_page, "/lessons/build-it", size, lang, '[data-do="go"]')
@@ -134,6 +136,7 @@ def test_a_tab(open_page: OpenPage, served: Served, name: str, size: Size, lang:
     phone.expect_no_faults()
 
 
+@pytest.mark.slow
 @on_every_phone(SHORT_PATH, ("raft-election", PHONE, "en"))
 def test_a_lesson_of_the_short_path(open_page: OpenPage, name: str, size: Size, lang: str) -> None:
     phone = open_phone(open_page, f"/lessons/{name}?path=short", size, lang, "#next")

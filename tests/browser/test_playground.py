@@ -153,6 +153,7 @@ def test_a_late_copy_is_released_by_touches_and_undo_takes_moves_back(
     expect(values).to_have_text(["17", "17", "0", "0", "42"])
 
 
+@pytest.mark.slow
 def test_a_visitor_raises_n_and_repairs_and_undo_reload_and_a_link_agree(
     open_page: OpenPage, served: Served
 ) -> None:

@@ -63,6 +63,7 @@ def expect_quiet(lead):
     report_over(MOST_CONTROLS, "controls", lead.evaluate(CONTROLS))
 
 
+@pytest.mark.slow
 def test_a_class_predicts_with_a_clicker(open_page, served):
     held = on_lesson(open_page, served, "raft-election", "heartbeats")
     lead, wall, ada = held.lead, held.projector_beside_lead(), held.phone("Ada", locale="zh-CN")

@@ -112,6 +112,7 @@ def test_a_file_brings_both_games_to_a_second_browser_and_forget_it_erases_them(
     expect(second.locator(AT_RULE_7)).to_be_visible()
 
 
+@pytest.mark.slow
 def test_on_a_static_site_a_file_brings_both_games(open_page: OpenPage, visit: Open, host: Host) -> None:
     first = visit("/")
     play_both_games(first, host.address)
@@ -133,6 +134,7 @@ CHOOSE_FILE = """(() => {{
 """It also catches the file that is saved next: the driver has no downloads."""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("engine", ["WebKit", pytest.param("Firefox", marks=pytest.mark.slow)], indirect=True)
 def test_in_another_engine_a_file_brings_both_games(
     engine: Engine, open_page: OpenPage, served: Served

@@ -12,6 +12,7 @@ from tests.browser.conftest import TICKS, OpenPage
 from tests.browser.pages import Pages, in_header, large_button, show_me, skip_to_result
 from tests.browser.sizes import LAPTOP, PHONE, Size
 from tests.serving import Served, serving
+from tests.sweeping import sampled
 
 EARLIER = (
     "request c1 put x 9 on raft",
@@ -74,7 +75,9 @@ JOURNEYS = [
 ]
 
 
-@pytest.mark.parametrize(("tab", "size", "button", "result"), JOURNEYS, ids=[it[0] for it in JOURNEYS])
+@pytest.mark.parametrize(
+    ("tab", "size", "button", "result"), sampled(JOURNEYS, 3), ids=[it[0] for it in JOURNEYS]
+)
 def test_a_press_is_told_to_its_end_in_an_own_copy(
     open_page: OpenPage, served: Served, tab: str, size: Size, button: str, result: str
 ) -> None:

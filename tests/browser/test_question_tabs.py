@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.hands import STEP_PACE, Hands
@@ -25,6 +26,7 @@ def shared_link(page: Page) -> str:
     return link
 
 
+@pytest.mark.slow
 def test_a_question_waits_on_its_tab_and_is_neither_asked_nor_shared_on_another(open_page, served):
     def visit(address: str) -> Hands:
         return Hands(open_page(address, LAPTOP, script=STEP_PACE, motion="reduce"))

@@ -82,6 +82,7 @@ def test_wrong_guesses_come_back_the_next_day_and_leave_the_lesson_as_it_was(ope
     assert after | {"again": None} == before | {"again": None}
 
 
+@pytest.mark.slow
 def test_a_review_has_at_most_five_older_answers_and_then_the_skills_that_are_due(open_page, served):
     records = {"skill:quorum": {"answered": 1, "due": 1}}
     for name in ("two-phases", "2pc-blocks"):
@@ -108,6 +109,7 @@ def test_a_review_of_what_is_no_prediction_is_the_lesson(open_page, end):
     expect(lesson(open_page, f"/lessons/two-phases{end}").locator(".l-dot")).to_have_count(12)
 
 
+@pytest.mark.slow
 def test_practice_waits_for_the_lesson_that_teaches_it(open_page, served):
     page = ending(open_page, "raft-election", "short")
     expect(page.locator(".l-caption")).to_contain_text(lines_to_remember()["raft-election"]["en"])
@@ -131,6 +133,7 @@ def test_practice_waits_for_the_lesson_that_teaches_it(open_page, served):
     expect(page.locator("#onward")).to_have_attribute("href", "/lessons/paxos-safe?path=short#path.rules")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("skill", "name", "far", "untaught"),
     sampled(
@@ -168,6 +171,7 @@ def test_an_ending_names_the_challenge_that_the_path_leaves_out_and_the_optional
     expect(page.locator("a#next")).to_have_attribute("href", "/lessons/2pc-lost-commit?path=zookeeper")
 
 
+@pytest.mark.slow
 def test_a_won_challenge_leads_to_the_line_to_remember(open_page):
     page = lesson(open_page, "/lessons/one-or-many?path=short&challenge=grow#grow")
     page.locator(".l-challenge .l-button").click()

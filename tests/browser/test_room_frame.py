@@ -41,6 +41,7 @@ def set_default_font(page: Page, px: int) -> None:
     page.context.new_page()  # so that no later test gets this page
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("size", "font_px"), sampled(WINDOWS, WINDOWS[:2]))
 def test_a_first_press_adds_one_sign_and_moves_nothing(open_page, size, font_px):
     page = open_page("/live?show=raft", size, script=STEP_PACE)

@@ -55,6 +55,7 @@ def assert_apart(places: list[list[int]], size: Size) -> None:
             assert is_beside or y >= other_y + other_height, places
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("size", "lang", "tabs"), sampled([SAMPLE, *CASES], 1))
 def test_no_control_moves_or_wraps_through_a_story(
     open_page: OpenPage, size: Size, lang: str, tabs: tuple[str, ...]

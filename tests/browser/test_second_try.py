@@ -1,5 +1,6 @@
 """A retry and a comparison in a real page, with the mouse left on the button that it has pressed."""
 
+import pytest
 from playwright.sync_api import expect
 
 from app.texts import catalogue
@@ -26,6 +27,7 @@ def follow(hands: Hands, *buttons: str) -> list[str]:
     return said
 
 
+@pytest.mark.slow
 def test_the_retry_is_offered_under_the_mouse_and_commits_the_transfer(open_page):
     said = follow(enter(open_page, "2pc"), "crash-after-votes", "restart", "retry")
     assert said[-1].endswith(catalogue("en", "conclusions")["conclusion.commit.committed"].split(". ")[-1])

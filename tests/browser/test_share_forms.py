@@ -51,6 +51,7 @@ def dialog(open_page) -> Page:
     return hands.page
 
 
+@pytest.mark.slow
 def test_a_control_character_in_a_title_is_dropped(dialog, tmp_path):
     dialog.locator("dialog [name=title]").fill("Fig\x02ure\uffff 8 🙂")
     drawing = fromstring(saved(dialog, "SVG", tmp_path / "still.svg").read_bytes())

@@ -78,6 +78,7 @@ def saved(page: Page, button: str, to: Path) -> Path:
     return to
 
 
+@pytest.mark.slow
 def test_a_question_waits_at_its_marks_and_can_be_read_again_and_changed(author, read, served):
     expect(author.caption).to_have_text(QUESTION)
     author.page.locator(".topbar .share").click()
@@ -201,6 +202,7 @@ def test_requests_on_two_tabs_are_both_told_and_a_question_stands_alone(open_pag
     expect(read(link_in(page)).caption).to_contain_text("transfer")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("tab", "presses", "picture"),
     [
@@ -286,6 +288,7 @@ def test_a_question_is_asked_again_from_the_start_and_keeps_its_heading_when_cha
     expect(heading).to_have_text(changed)
 
 
+@pytest.mark.slow
 def test_the_ending_is_not_painted_before_the_scripts_run(author, open_page, served):
     author.go()
     from_menu(author.page, "Share")

@@ -35,6 +35,7 @@ def test_a_claim_plays_without_a_room_until_it_is_touched(open_page: OpenPage) -
     assert len(posted) == 1
 
 
+@pytest.mark.slow
 def test_a_claim_of_nwr_plays_on_the_row_of_replicas(open_page: OpenPage) -> None:
     page = open_page(claims()["nwr-pigeonhole"].address)
     expect(page.locator(".row-client.r")).to_contain_text("42")

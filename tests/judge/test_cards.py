@@ -45,6 +45,7 @@ def disturbed(nodes, seed, steps=16):
     return line
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("nodes", [3, 5])
 def test_cards_are_true_under_random_faults(nodes):
     seen = judged({f"seed {seed}": disturbed(nodes, seed) for seed in range(6)}, "cards.js")

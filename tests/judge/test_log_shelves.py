@@ -21,6 +21,7 @@ def test_shelves_are_true_under_random_faults(service: str, size: int, seed: int
     assert {"dashed", "pale", "cargo"} <= {*verdict["seen"]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("service", "bug", "complaint"),
     [

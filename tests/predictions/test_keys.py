@@ -156,6 +156,7 @@ def test_a_key_holds_whatever_the_timers_and_delays(ask, service, seed):
     assert set(keys) <= QUESTIONS[service]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("service", sampled(LIVE, ["3pc"]))
 def test_the_same_words_never_have_two_keys(ask, service):
     """After the class, a question is read without its picture."""

@@ -140,27 +140,13 @@ async def _expire_leases(again: Served) -> None:
         await again.database.read("DELETE FROM servers WHERE id <> ?", again.hub.leases.server)
 
 
-EVERY_STATEMENT = [("sqlite", kind) for kind in ("passing", "lasting", "unknown for that statement")]
-STRIDE = 8
-"""The other series fail only every eighth statement, each from another start."""
-CASES = [
-    (*series, at)
-    for n, series in enumerate(product(("sqlite", "postgresql"), KINDS))
-    for at in range(1, STATEMENTS + 1)
-    if series != ("sqlite", "unheard") and (series in EVERY_STATEMENT or at % STRIDE == n % STRIDE)
-]
-SAMPLE = [
-    ("sqlite", "passing", 9),
-    ("sqlite", "lasting", 38),
-    ("sqlite", "unknown once", 26),
-    ("sqlite", "unknown from then on", 51),
-    ("sqlite", "unknown for that statement", 6),
-    ("sqlite", "lasting", 150),
-    ("sqlite", "passing", 179),
-    ("postgresql", "lasting", 15),
-    ("postgresql", "unknown for that statement", 42),
-    ("postgresql", "unheard", 11),
-]
+SERIES = [it for it in product(("sqlite", "postgresql"), KINDS) if it != ("sqlite", "unheard")]
+SAMPLE = [(*SERIES[at % len(SERIES)], at) for at in range(1, STATEMENTS + 1)]
+"""Each statement fails once, and the series take turns."""
+EVERY_STATEMENT = product(
+    ["sqlite"], ("passing", "lasting", "unknown for that statement"), range(1, STATEMENTS + 1)
+)
+CASES = sorted({*SAMPLE, *EVERY_STATEMENT})
 
 
 @pytest.mark.parametrize(("database", "kind", "at"), sampled(CASES, SAMPLE))

@@ -108,7 +108,7 @@ def test_the_laws_of_a_lecture_hold_in_detours(lesson, seed):
         Schedule(ClassWorld(lesson, seed, runner, browsers)).run()
 
 
-@pytest.mark.ci
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", sampled(range(2), [0]))
 @pytest.mark.parametrize("lesson", sampled(LESSONS, LESSONS[:1]))
 def test_they_hold_when_a_student_drives(lesson, seed):

@@ -129,6 +129,7 @@ def test_any_press_on_any_tab_of_the_live_room_ends_in_a_true_conclusion(browser
     press_at_random(visitor, Random(seed), LIVE, 40)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("service", sampled(PROTOCOLS, ["2pc"]))
 def test_any_press_in_a_protocols_own_room_ends_in_a_true_conclusion(browser: Browser, service: str) -> None:
     visitor = Visitor(make_room(first_room(service)), browser, service)

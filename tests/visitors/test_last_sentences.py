@@ -17,6 +17,7 @@ def browser():
         yield running
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("service", "reached"), sampled(CASES, [("raft", 1)]))
 def test_an_experiment_ends_on_its_answer_at_any_moment(browser, service, reached):
     for moment in range(8, 14):

@@ -54,6 +54,7 @@ def test_a_write_on_one_other_server_gets_both_endings(browser, service):
     assert sorted(endings) in BOTH_ENDINGS
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("service", CARRIERS)
 def test_a_safe_write_survives_again(browser, service):
     assert all_endings(arranged(browser, service, reached=2)) == ["overlap", "overlap"]
@@ -99,6 +100,7 @@ def reaching_one(browser: Browser) -> Arranger:
     return it
 
 
+@pytest.mark.slow
 def test_an_other_ending_after_a_cut_tells_the_whole_experiment(browser):
     it = reaching_one(browser)
     it.run("time.go")
@@ -113,6 +115,7 @@ def test_an_other_ending_after_a_cut_tells_the_whole_experiment(browser):
     assert any(text.startswith(f"{leader} is cut off, and nobody hears") for text in it.visitor.said[said:])
 
 
+@pytest.mark.slow
 def test_a_leader_that_nobody_hears_leaves_a_race_with_another_ending(browser):
     it = reaching_one(browser)
     it.run("node.silence", it.servers[0])
@@ -285,6 +288,7 @@ def test_a_copy_is_refused_what_the_room_would_be(browser, later, commands):
         room.ask(it.visitor.viewer, wire.Ahead(1, ("raft",), 1_000, at=at, commands=commands))
 
 
+@pytest.mark.slow
 def test_a_rival_does_not_overtake_the_value_that_it_is_to_meet(browser):
     for seed in range(8):
         it = Arranger(browser, "paxos", room=live_room(seed=seed))

@@ -151,6 +151,7 @@ def test_a_room_of_an_earlier_release_retries_by_itself(browser):
     assert "retry" not in offered(it)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("show", "seed"), sampled([(show, seed) for seed in range(6) for show in PATIENT], 8)
 )

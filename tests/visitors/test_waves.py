@@ -66,6 +66,7 @@ def parked(browser: Browser) -> list[dict[str, Any]]:
     return [it for it in browser.draw(ask="air")["flights"] if it["state"] == "parked" and it["isOpen"]]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("service", "is_fault"), [*product(SERVICES, [False]), *product(SERVICES[3:], [True])]
 )

@@ -154,7 +154,7 @@ def test_a_recording_keeps_its_fields_and_ends_with_the_frames():
     assert "pictures" in json.loads(recording("zookeeper-program", 0, "example-1"))["frames"][0]
 
 
-@pytest.mark.ci
+@pytest.mark.slow
 @pytest.mark.parametrize("name", KINDS)
 def test_a_wrong_rules_last_frame_marks_and_names_what_it_breaks(name):
     kind = KINDS[name]
@@ -216,7 +216,7 @@ def test_a_question_that_a_class_stored_without_a_board_gets_it(name):
     assert bytes(encoded(variant, name).question) == msgspec.json.encode(exercise.question)
 
 
-@pytest.mark.ci
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(24))
 def test_nodes_that_a_caption_calls_waiting_wait_on_its_board(seed):
     exercise = generate("commit-recovery", seed, version=LATEST)

@@ -83,7 +83,7 @@ def is_answered(kind, text):
         return False
 
 
-@pytest.mark.ci
+@pytest.mark.slow
 @for_each("text", MISREAD)
 def test_prose_that_is_misread_is_answered_under_no_kind(text):
     assert [kind for kind in KINDS if is_answered(kind, text)] == []
