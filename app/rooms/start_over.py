@@ -12,6 +12,7 @@ from app.settings import Settings
 from app.sim.cluster import Cluster
 from app.sim.config import ClusterConfig
 from app.sim.errors import Refused
+from app.sim.show_me import at_first_sentence
 from app.sim.timeline import Timeline
 from protocols.zookeeper.state import ZooKeeperState
 
@@ -22,8 +23,8 @@ OPENING_US = 1_500_000
 def fresh_branch(
     record: Record, audience: Audience, viewer: Viewer, settings: Settings, shared: bool
 ) -> Branch:
-    """Return a branch with the room's cluster at time 0, which is not in the tree yet. Raises Refused if
-    there is no place for it.
+    """Return a branch with the room's cluster at its beginning, which is not in the tree yet. Raises
+    Refused if there is no place for it.
 
     It is private wherever others would lose sight of their data: in a room that is `shared` with visitors or
     real clients, in a class, and unless this viewer is the only driver.
@@ -37,7 +38,7 @@ def fresh_branch(
         make_way_for_copy(tree, viewer, settings.max_copies)
     else:
         tree.make_way()
-    branch = Branch(tree.next_name(private), Timeline(record.config, settings.max_events), private=private)
+    branch = Branch(tree.next_name(private), _beginning(record, settings), private=private)
     if left.private and viewer.host is None:
         branch.parent = left.id  # a private branch is kept only while another comes from it
     return branch
@@ -52,13 +53,19 @@ def fresh_for_everybody(
     if not viewer.drives or audience.class_driver not in (None, "lead"):
         raise Refused("not-driver")
     record.tree.make_way()
-    timeline = Timeline(record.config, settings.max_events)
+    timeline = _beginning(record, settings)
     is_class = audience.class_driver is not None
     if is_class and (is_live or record.config.scenario is None):
         timeline.advance(OPENING_US)
     branch = Branch(record.tree.next_name(), timeline)
     branch.playing = not (is_class and record.config.interruptible)
     return branch
+
+
+def _beginning(record: Record, settings: Settings) -> Timeline:
+    """Return a new run. That of a claim is at its first sentence, so that no click lands in its set-up."""
+    begin = at_first_sentence if record.config.interruptible else Timeline
+    return begin(record.config, settings.max_events)
 
 
 class OpeningZnodes:

@@ -7,8 +7,10 @@ from typing import Literal
 import msgspec
 
 from app.resources import SCENARIOS
+from app.sim.config import ClusterConfig
 from app.sim.errors import Refused
 from app.sim.scenario import Scenario, shipped_scenario
+from app.sim.timeline import Timeline
 
 
 class Claim(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -40,3 +42,13 @@ def claim_called(name: str) -> Claim:
     if name not in claims():
         raise Refused("unknown-page", path=f"/show/{name[:60]}")
     return claims()[name]
+
+
+def at_first_sentence(config: ClusterConfig, keep_events: int) -> Timeline:
+    """Return a new run of a claim at its first sentence. What comes before only sets the scene."""
+    line = Timeline(config, keep_events)
+    has_spoken = any(event.kind == "say" for event in line.events(1, line.head))
+    if not has_spoken and any(step.say for step in config.script):
+        line.step(lambda event: event.kind == "say")
+    line.advance(line.time)
+    return line

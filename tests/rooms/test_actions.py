@@ -293,12 +293,14 @@ def test_start_over_asks_only_about_sessions_and_znodes_that_somebody_has_made()
 
 
 @pytest.mark.parametrize("is_class", [False, True])
-def test_after_start_over_a_classs_claim_waits_for_its_desk(is_class):
-    room = make_room(claims()["2pc-blocking"].scenario.config)
+def test_a_claim_starts_over_at_its_first_sentence_and_in_a_class_waits_for_the_desk(is_class):
+    room = make_room(claims()["raft-log-replication"].scenario.config)
     room.audience.set_class_driver("lead" if is_class else None)
     Page(room, "d", drives=True, seat="lead" if is_class else "").start_over(everybody=True)
+    line = room.tree.current.timeline
+    [said] = [event for event in line.events(1, line.head) if event.kind == "say"]
     room.tick(1)
-    assert (room.tree.current.id, room.tree.current.timeline.time == 0) == ("b2", is_class)
+    assert (line.time == said.time) == is_class
 
 
 def test_a_reset_is_not_undone_over_somebody_elses_work():

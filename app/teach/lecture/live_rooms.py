@@ -10,12 +10,11 @@ from app.rooms.hub import Hub
 from app.rooms.room import Room
 from app.rooms.sizes import SIZES, USUAL
 from app.sim.errors import Refused
-from app.sim.show_me import claims
-from app.sim.timeline import Timeline
+from app.sim.show_me import at_first_sentence, claims
 from app.teach.classes.presses import ShowLive
 from app.teach.classes.rooms import fresh_cluster, live_config, live_room_with_clients
 from app.teach.classes.screen import TREE
-from app.teach.lecture.scenario_screens import first_sentence_time, tab_of
+from app.teach.lecture.scenario_screens import tab_of
 
 OTHER_SIZES = {str(it): it for it in SIZES if it != USUAL}
 
@@ -42,9 +41,8 @@ async def live_room(hub: Hub, cluster: str, known: str, may_adopt: bool) -> Room
         with suppress(Refused):  # it has been deleted
             return await hub.find(known)
     if claim := claims().get(cluster):
-        return hub.add(
-            dict(claim.scenario.title), _opening_of(cluster, hub.settings.max_events), playing=False
-        )
+        line = at_first_sentence(claim.scenario.config, hub.settings.max_events)
+        return hub.add(dict(claim.scenario.title), line, playing=False)
     if cluster:
         return fresh_cluster(hub, OTHER_SIZES[cluster])
     return (may_adopt and live_room_with_clients(hub)) or fresh_cluster(hub)
@@ -54,15 +52,8 @@ def begin_claim(room: Room, name: str) -> None:
     """Restart the *Show me…* demonstration `name` in its room: show a new branch that is paused at the
     demonstration's first sentence."""
     room.tree.make_way()
-    branch = Branch(room.tree.next_name(), _opening_of(name, room.settings.max_events))
+    line = at_first_sentence(claims()[name].scenario.config, room.settings.max_events)
+    branch = Branch(room.tree.next_name(), line)
     branch.playing = False
     room.tree.add(branch)
     room.show_branch(branch)
-
-
-def _opening_of(name: str, max_events: int) -> Timeline:
-    """Return a new timeline of the *Show me…* demonstration `name`, advanced to its first sentence. The
-    teacher's page plays it from there."""
-    line = Timeline(claims()[name].scenario.config, keep_events=max_events)
-    line.advance(first_sentence_time(name))
-    return line

@@ -44,12 +44,6 @@ def tab_of(claim: Claim) -> str:
     return TREE if claim.tab == "znodes" else claim.scenario.protocol
 
 
-def first_sentence_time(name: str) -> int:
-    """Return the virtual time, in µs, of a built-in scenario's first sentence. The scenario must have one."""
-    moment, _ = _stops(name, "")[1]
-    return moment.time
-
-
 @lru_cache(maxsize=256)
 def _stops(name: str, toml: str) -> tuple[Stop, ...]:
     """Return the beginning, the sentences, and the end unless a sentence closes the script. There are none

@@ -171,7 +171,8 @@ async function upcoming(player, _, isWanted) {
   const {ctx, lookout} = player;
   const {store, showing} = ctx;
   const {place} = player;
-  const isFirst = lookout.isNewRoom(store.room.id) && Boolean(store.room.config.scenario) && store.now < FRESH_US;
+  const isScenario = Boolean(store.room.config.scenario) && !isClaim(store);
+  const isFirst = lookout.isNewRoom(store.room.id) && isScenario && store.now < FRESH_US;
   const future = await lookout.look(() => lookAhead(ctx, undefined, true));
   const {untoldSince} = lookout;
   const claim = isClaim(store) && hasSentenceAfter(untoldSince, store, future) && (await restOfClaim(ctx, untoldSince));
