@@ -250,7 +250,7 @@ class Beat(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=True):
     band: Band | None = None
     stake: dict[Literal["column"], Count] = {}
     words: dict[Literal["en", "zh"], Annotated[str, msgspec.Meta(max_length=300)]] = {}
-    """A teacher's own, which take the place of the key's."""
+    """A teacher's own or a claim's, which take the place of the key's."""
 
 
 class Step(msgspec.Struct, forbid_unknown_fields=True):

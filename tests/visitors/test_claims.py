@@ -143,3 +143,17 @@ def test_a_slow_page_skips_no_sentence(control: str, first: int, seconds: int, b
     visitor.said = [visitor.page.caption]
     assert visitor.look_until(lambda: visitor.page.is_over, LONGEST_SECONDS)
     assert list(map(plain, visitor.said)) == list(map(plain, sentences_of(claim)[first - 1 :]))
+
+
+@pytest.mark.ci
+def test_a_follower_reads_each_sentence_from_the_start_of_its_step(browser: Browser) -> None:
+    claim = claims()["2pc-blocking"]
+    driver, read = visitor_of(claim, browser), set()
+    with browsing() as other:
+        follower = Visitor(driver.room, other, "2pc", drives=False)
+        while not driver.page.is_over:
+            driver.look()
+            follower.look()
+            if follower.page.step:
+                read.add((follower.page.step[0], plain(follower.page.caption)))
+    assert read == set(enumerate(map(plain, sentences_of(claim)), 1))

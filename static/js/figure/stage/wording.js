@@ -37,7 +37,7 @@ export function partsOfNarration(ctx, narration, view) {
 /** @param {Ctx} ctx @param {import('../story/types.js').Narration} narration @param {import('../../types.js').View} view */
 function sentenceParts(ctx, {key, params, words, about, event: seq}, view) {
   const own = words?.[ctx.i18n.lang()]?.trim();
-  if (own) return [{text: own}];
+  if (own) return withNodes(ctx, own);
   const event = seq ? ctx.store.event(seq) : undefined;
   if (seq) return event ? partsOf(ctx, event, reasonsToTell(event, ctx.lenses).reasons.slice(0, 1)) : null;
   if (ctx.lens.service === WITH_TREE && !about && !ctx.i18n.has(key)) {
@@ -51,9 +51,12 @@ function sentenceParts(ctx, {key, params, words, about, event: seq}, view) {
 
 /** An event that gives no reason still says what happened. @param {Ctx} ctx @param {TraceEvent} event */
 function plainParts(ctx, event) {
-  const {i18n} = ctx;
-  const ids = Object.keys(ctx.playhead.shown.view?.nodes ?? {});
-  const said = `${plainSentence(ctx, event)} ${brokenHow(event, i18n)}`.trim();
+  return withNodes(ctx, `${plainSentence(ctx, event)} ${brokenHow(event, ctx.i18n)}`.trim());
+}
+
+/** Splits a sentence into parts, and links the names of nodes. @param {Ctx} ctx @param {string} said */
+function withNodes({i18n, playhead}, said) {
+  const ids = Object.keys(playhead.shown.view?.nodes ?? {});
   return said.split(/([A-Za-z][\w-]*)/).map(text => {
     const id = ids.find(it => it === text || clientName(it, i18n) === text);
     return id ? {text, ref: {kind: i18n.classify('node', id), value: id}} : {text};

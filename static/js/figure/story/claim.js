@@ -16,6 +16,8 @@ import {beatsOf, flightsIn} from './timing.js';
 /** The longest wall time for the animation of one step. The step's sentence describes the state at its end, so the picture
  * should get there while the sentence is still being read. */
 const LONGEST_MOVEMENT_MS = 2200;
+/** The room passes on no longer sentence (`Beat` in app/rooms/wire.py). */
+const MOST_LETTERS = 300;
 
 /** @param {Beat} beat @returns {Beat} */
 function hastened(beat) {
@@ -46,6 +48,15 @@ function countedIn({began, end}, cues) {
   return {slots, band, txn: due.findLast(it => it.txn)?.txn};
 }
 
+/** Returns the words that go to followers with a step. They get the event that has them only at the step's end.
+ * @param {TraceEvent} said */
+const wordsFor = said =>
+  Object.fromEntries(
+    Object.entries(bodyOf.say(said).words).filter(
+      ([lang, text]) => ['en', 'zh'].includes(lang) && text.length <= MOST_LETTERS,
+    ),
+  );
+
 /** @param {TraceEvent} said @param {string[]} pointers @param {Run} run since the sentence before @param {Run} whole
  * @returns {Narration} */
 function narrationOf(said, pointers, run, whole) {
@@ -57,6 +68,7 @@ function narrationOf(said, pointers, run, whole) {
     from: run.began,
     to: run.end,
     event: said.seq,
+    words: wordsFor(said),
     key: '',
     params: {},
     phase: 'beat.phase.story',

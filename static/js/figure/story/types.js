@@ -35,7 +35,7 @@
  * @property {number} to where the picture rests until the sentence has been read
  * @property {string} key its sentence in the catalogues
  * @property {Fields} params
- * @property {Record<string, string>} [words] a teacher's own, by language, which take the place of the key's
+ * @property {Record<string, string>} [words] a teacher's own or a claim's, by language, which take the place of the key's
  * @property {string} phase the key of the word that names it on the trail
  * @property {string[]} subject the nodes and clients that it is about, the acting one first
  * @property {number} message the one message that has words, or 0
