@@ -56,6 +56,7 @@ def test_a_story_is_added_to_the_plan_reworded_and_run_without_a_vote(open_page,
     button(editor, "class.plan.next").click()
     button(editor, "time.go").last.click()
     expect(forward(editor)).to_have_text(TEXTS["story.go"])
+    expect(caption(editor)).to_contain_text("is down")
     expect(caption(ada)).to_have_text(caption(editor).inner_text())
     assert heard
     assert "in charge" not in "".join(heard)

@@ -6,6 +6,7 @@ from playwright.sync_api import Locator, Page, expect
 from app.sim.show_me import claims
 from tests.browser.conftest import PHONE
 from tests.browser.desk import main_button, text
+from tests.browser.hands import Hands
 from tests.browser.held import CRASHED, on_plan
 from tests.browser.test_class_tabs import SLIDE, VOTE, stage, tab
 
@@ -26,6 +27,7 @@ def servers_on(page: Page, service: str) -> Locator:
 @pytest.mark.parametrize("window", [PHONE, pytest.param((1366, 640), marks=pytest.mark.slow)])
 def test_each_size_keeps_the_tab_and_five_leads_back(open_page, window):
     page = open_page("/live?show=2pc", window, motion="reduce")
+    Hands(page).start_over()
     page.locator('[data-node="n2"]').click()
     expect(page.locator('[data-node="n2"]')).to_have_class(CRASHED)
     for servers in (3, 7):
