@@ -164,6 +164,7 @@ def test_an_ending_names_the_challenge_that_the_path_leaves_out_and_the_optional
     expect(page.locator("#left-out")).to_have_count(0)
     page.locator("#optional").click()
     expect(page.locator(".l-path .l-kind")).to_contain_text("optional lesson")
+    page.wait_for_selector("body.ready .l-caption")
     page.keyboard.press("Escape")
     page.evaluate("localStorage.clear();" + having_read("2pc-blocks", "2pc-single-point"))
     page.evaluate("location.hash = 'lesson.end'")
