@@ -15,7 +15,7 @@ from app.rendering.scripts import lenses_of, modules_of
 from app.rooms.record import Record
 from app.rooms.tempo import is_news
 from app.sim.expectations import end_of
-from app.sim.show_me import Claim, claim_called, claims
+from app.sim.show_me import Claim, at_first_sentence, claim_called, claims
 from app.sim.timeline import Timeline, origin_view, plain_view
 from app.sim.trace import encode
 from app.texts import texts_of
@@ -79,9 +79,7 @@ def recording_of(claim: Claim) -> str:
     line = Timeline(config)
     line.advance(end_of(config))
     events = line.events(1, line.head)
-    opens_at = next(event.time for event in events if event.kind == "say")
-    opening = Timeline(config)
-    opening.advance(opens_at)
+    opening = at_first_sentence(config, line.head)
     record = Record.begin(RECORDED, dict(claim.scenario.title), opening, "", 1)
     record.life = ""
     view = plain_view(opening.sim)
@@ -91,7 +89,7 @@ def recording_of(claim: Claim) -> str:
         "picture": "tree" if claim.tab == "znodes" else "",
         "speed": config.speed,
         "base": origin_view(config),
-        "run": {"view": view, "events": events, "now": line.time, "silentUntil": opens_at},
+        "run": {"view": view, "events": events, "now": line.time, "silentUntil": opening.time},
         "news": [event.seq for event in events if is_news(event, [event.service])],
     }
     return encode(begun).decode().replace("<", "\\u003c")
