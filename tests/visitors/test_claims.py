@@ -12,6 +12,7 @@ from app.sim.scenario import SHOW_ME, catalogue
 from app.sim.show_me import Claim, claims
 from app.sim.timeline import Timeline
 from app.texts import LANGS
+from tests.rooms.people import make_room
 from tests.sweeping import sampled
 from tests.visitors.claims import LONGEST_SECONDS, play, sentences_of, visitor_of
 from tests.visitors.visitors import Browser, Visitor, browsing
@@ -157,3 +158,15 @@ def test_a_follower_reads_each_sentence_from_the_start_of_its_step(browser: Brow
             if follower.page.step:
                 read.add((follower.page.step[0], plain(follower.page.caption)))
     assert read == set(enumerate(map(plain, sentences_of(claim)), 1))
+
+
+@pytest.mark.ci
+def test_a_page_that_comes_after_the_last_sentence_does_not_tell_the_claim_again(browser: Browser) -> None:
+    """This claim is so short that its room would pass for a scenario that has just begun."""
+    claim = claims()["2pc-blocking"]
+    room = make_room(claim.scenario.config)
+    room.tree.current.timeline.advance(end_of(claim.scenario.config))
+    visitor = Visitor(room, browser, "2pc")
+    visitor.look_for(10)
+    assert visitor.said
+    assert plain(sentences_of(claim)[0]) not in map(plain, visitor.said)
