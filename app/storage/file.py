@@ -12,6 +12,8 @@ from secrets import token_urlsafe
 MEMORY = ":memory:"
 OURS = 0x51534350
 """SQLite's `application_id` of our files: QSCP."""
+MAX_CHECKED_BYTES = 16 * 2**20
+"""A larger file is read whole only before a migration, so that the start does not grow with it."""
 MIGRATIONS = Path(__file__).parent / "migrations"
 ELSEWHERE = "Name another file with QUORUMSCOPE_DATABASE, or :memory: to keep nothing."
 IN_USE = "Use that server, stop it, or name another file with QUORUMSCOPE_DATABASE."
@@ -80,12 +82,14 @@ def _open_file(db: sqlite3.Connection, path: str) -> sqlite3.Connection:
 
 
 def _check(db: sqlite3.Connection, path: str) -> None:
-    if db.execute("PRAGMA quick_check(1)").fetchone()[0] != "ok":
+    found, known = version(db), len(migrations())
+    (size,) = db.execute("SELECT page_count * page_size FROM pragma_page_count, pragma_page_size").fetchone()
+    needs_check = size <= MAX_CHECKED_BYTES or found < known
+    if needs_check and db.execute("PRAGMA quick_check(1)").fetchone()[0] != "ok":
         raise _damaged_file(path)
     tables = db.execute("SELECT count(*) FROM sqlite_schema").fetchone()[0]
     if tables and db.execute("PRAGMA application_id").fetchone()[0] != OURS:
         raise CannotKeep(f"{path} is the database of another program. {ELSEWHERE}")
-    found, known = version(db), len(migrations())
     if found > known:
         raise CannotKeep(
             f"{path} was written by a newer Quorumscope (its tables are of version {found}, this one knows "

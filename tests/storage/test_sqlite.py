@@ -240,15 +240,30 @@ def test_the_address_of_another_kind_of_database_is_no_files_name(
     assert not list(tmp_path.iterdir())
 
 
-def test_a_torn_page_is_noticed(tmp_path: Path) -> None:
-    path = tmp_path / "q.db"
+def torn_file(path: Path, format: int) -> Path:
     db = connect(str(path))
+    db.execute(f"PRAGMA user_version = {format}")
     db.executemany(PUT, [(f"{n}", "x" * 500) for n in range(200)])
     db.close()
     data = bytearray(path.read_bytes())
     data[-20_000:-12_000] = b"\xff" * 8_000
     path.write_bytes(data)
-    assert "is damaged" in str(refused(path))
+    return path
+
+
+def test_a_torn_page_is_noticed(tmp_path: Path) -> None:
+    assert "is damaged" in str(refused(torn_file(tmp_path / "q.db", len(migrations()))))
+
+
+def test_a_large_file_is_read_whole_only_before_a_migration(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("app.storage.file.MAX_CHECKED_BYTES", 0)
+    path = torn_file(tmp_path / "q.db", len(migrations()))
+    connect(str(path)).close()
+    path.write_bytes(path.read_bytes()[:-8192])
+    assert "is damaged" in str(refused(path)), "a file that is cut off is always noticed"
+    assert "is damaged" in str(refused(torn_file(tmp_path / "old.db", len(migrations()) - 1)))
 
 
 @pytest.mark.parametrize(
