@@ -226,8 +226,9 @@ class Classes:
             del self._codes[session.class_facts.code]
 
     def check_connections(self, session: Session) -> None:
-        """Raise Refused if there is no place for another page of that class."""
-        if not session.links and not session.state.ended:
+        """Raise Refused if there is no place for another page of that class. The share of its address
+        counts only for the first page of a class that nobody has joined: any other class can come back."""
+        if session.state.waits and not (session.has_had_page or session.state.people):
             self.check_share(session.opener)
         most = self._settings.max_connections
         if sum(len(it.links) for it in self.sessions.values()) >= most:

@@ -89,6 +89,8 @@ class Session:
         """From where people have come: whoever types a wrong code there locks nobody out of this class."""
         self.opener = ""
         """The address that opened the class, as `holder_of` names it. It is not stored."""
+        self.has_had_page = False
+        """Whether a page has been open since the class came into memory."""
         self.is_paused = False
         """Whether the class has given up its room, to make way for another class."""
         self.links: dict[str, Viewer] = {}
@@ -370,6 +372,7 @@ class Session:
             self.say(SERVER, Came(seat))
             self._schedule_attendance()
         self.links[link.id] = link
+        self.has_had_page = True
         self._show_all(link)
         return link
 
