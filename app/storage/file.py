@@ -65,19 +65,44 @@ def _make(path: Path) -> None:
 
 
 def _open_file(db: sqlite3.Connection, path: str) -> sqlite3.Connection:
-    """Open a file that is locked for as long as it is open. A commit is on the disk when it returns, though
-    the power fail; what is deleted is overwritten."""
-    db.execute("PRAGMA locking_mode = EXCLUSIVE")
+    """Open a file that no other connection has open. A commit is on the disk when it returns, though the
+    power fail; what is deleted is overwritten.
+
+    In WAL mode, every connection holds a shared lock until it closes. The exclusive lock is therefore refused
+    while another server runs. It is given back afterwards, so that `connect_beside_server` gets in.
+    """
     db.execute("PRAGMA secure_delete = ON")
     db.execute("PRAGMA fullfsync = ON")  # on macOS, fsync leaves the data in the drive's cache
     _check(db, path)
     db.execute("PRAGMA journal_mode = WAL")
     db.execute("PRAGMA synchronous = FULL")
+    version(db)  # if the first access in WAL mode were exclusive, the lock could never be given back
+    db.execute("PRAGMA locking_mode = EXCLUSIVE")
     migrate(db)
     db.execute("BEGIN EXCLUSIVE")
     db.execute(f"PRAGMA application_id = {OURS}")  # a write: now it is known that it can be written to
     db.execute("COMMIT")
     db.execute("PRAGMA wal_checkpoint(TRUNCATE)")  # it may hold what was deleted just before a crash
+    db.execute("PRAGMA locking_mode = NORMAL")
+    version(db)  # the next access gives the lock back
+    return db
+
+
+def connect_beside_server(path: str) -> sqlite3.Connection:
+    """Return a connection for a command, whether or not a server uses the file. It neither makes the file nor
+    migrates its tables, and no server can start while it is open. Raises CannotKeep."""
+    if not Path(path).is_file():
+        raise CannotKeep(f"There is no file {path}. Name the database with QUORUMSCOPE_DATABASE.")
+    with contextlib.ExitStack() as on_error:
+        try:
+            db = sqlite3.connect(path, isolation_level=None)
+            on_error.callback(db.close)
+            db.execute("PRAGMA secure_delete = ON")
+            if db.execute("PRAGMA application_id").fetchone()[0] != OURS:
+                raise CannotKeep(f"{path} is no database of Quorumscope.")
+        except sqlite3.Error as error:
+            raise CannotKeep(f"{path} cannot be read: {reason(error)}.") from None
+        on_error.pop_all()
     return db
 
 
