@@ -1,9 +1,8 @@
-"""A course of 1.4.0 that is bound to a learning platform, its file, and a room's trace.
+"""A course of 1.4.0 that is bound to a learning platform, and its file.
 
 `course-1.4.0.json` has the browsers' cookies, and what that version answered.
 """
 
-import gzip
 import json
 from datetime import UTC, datetime
 
@@ -49,13 +48,3 @@ def test_its_marks_are_there_years_later(served):
 def test_its_file_opens():
     with serving(live=False) as served:
         assert Term.from_file(served, WAS["file"]).get("/file") == WAS["file"]
-
-
-def test_a_trace_opens_as_the_same_run():
-    trace = json.loads(gzip.decompress((HERE / "trace-1.4.0.json.gz").read_bytes()))
-    seq, time, *_ = trace["events"][-1]
-    journal = {"config": trace["config"], "commands": trace["journal"], "seq": seq, "time": time}
-    with serving(live=False) as served:
-        room = served.make(journal=journal)["id"]
-        again = served.http.get(f"/api/rooms/{room}/branches/b1/trace.json").json()
-    assert (again["hash"], again["events"]) == (trace["hash"], trace["events"])
