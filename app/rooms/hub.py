@@ -1,6 +1,7 @@
 """All rooms of a server, and the task that lets their time go by (the pump).
 
-A room that nobody uses is closed and stays in the database; it comes back when somebody asks for it.
+A room that nobody uses is closed and stays in the database; it comes back when somebody asks for it. Nothing
+of it stays in memory.
 """
 
 import asyncio
@@ -9,7 +10,7 @@ import gc
 import secrets
 import sys
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from typing import Literal
 
@@ -29,6 +30,8 @@ from app.storage.database import Database, NotKept, Unavailable
 
 LIVE = "live"
 LETTERS = "abcdefghijkmnpqrstuvwxyz23456789"  # none that is mistaken for another on a projector
+ID_LETTERS = 10
+"""Enough that a new room never gets the id of a sleeping one, although the database is not asked."""
 GARBAGE = 20_000  # new objects after which the garbage collector runs
 TURN = 0.0005
 """Seconds after which a thread that computes lets the rooms go on. With Python's usual 5 ms, a few threads
@@ -51,7 +54,6 @@ class Hub:
         self.settings = settings
         self.metrics = Metrics()
         self.rooms: dict[str, Room] = {}
-        self.asleep: set[str] = set()
         self.on_woken: Callable[[Room], None] = lambda room: None
         """Told of each room that comes back from its sleep."""
         self._waking: dict[str, asyncio.Task[Room]] = {}
@@ -80,7 +82,7 @@ class Hub:
 
     async def find(self, id: str) -> Room:
         """Return the room with this id, from the database if it sleeps there."""
-        if id in self.rooms or not self._may_sleep_there(id):
+        if id in self.rooms or self._database is None:
             return self.get(id)
         if id not in self._waking:
             self._waking[id] = asyncio.create_task(self._wake(id))
@@ -130,7 +132,7 @@ class Hub:
     ) -> Room:
         """Make a room that nobody can find yet. With an `id`, it is permanent."""
         token, limit = token or secrets.token_urlsafe(18), self.settings.max_branches
-        record = Record.begin(id or self._free_id(), title, timeline, token, limit)
+        record = Record.begin(id or _new_id(), title, timeline, token, limit)
         self.metrics.rooms_made += 1
         return Room(record, self.settings, self.metrics, token, permanent=id is not None)
 
@@ -204,12 +206,6 @@ class Hub:
     def viewers(self) -> int:
         return sum(len(room.audience.viewers) for room in self.rooms.values())
 
-    def _free_id(self) -> str:
-        while True:
-            id = "".join(secrets.choice(LETTERS) for _ in range(8))
-            if id not in self.rooms and id not in self.asleep:
-                return id
-
     # -- what outlives the server ----------------------------------------------------------------
 
     async def keep_in(self, database: Database) -> None:
@@ -218,7 +214,6 @@ class Hub:
         if not database.keeps:
             return
         self._database = database
-        self.asleep = {id for (id,) in await database.read("SELECT id FROM rooms")} - {LIVE}
         self._tidy()
         for room in list(self.rooms.values()):
             await self._reopen(room, database)
@@ -243,9 +238,10 @@ class Hub:
 
     async def _wake(self, id: str) -> Room:
         database = await self._database_of(id)
-        self._make_way()
-        found = None if database is None else await self._recover_room(id, database)
-        self.asleep.discard(id)
+        found = None
+        if database is not None:
+            self._make_way()
+            found = await self._recover_room(id, database)
         if found is None:
             raise Refused("unknown-room", room=id[:40])
         room = self.open(Room(found.record, self.settings, self.metrics), found.stored_branches, database)
@@ -260,32 +256,32 @@ class Hub:
 
     # Where several servers share a database (app/rooms/shared.py), these are not so simple.
 
-    def _may_sleep_there(self, id: str) -> bool:
-        return id in self.asleep
-
     def _database_for_new(self, id: str) -> Database | None:
         """Return the database for a new room."""
         return self._database
 
     async def _database_of(self, id: str) -> Database | None:
-        """Return the database for a room that sleeps there."""
-        return self._database
+        """Return the database for a room that sleeps there, or None if there is no such room."""
+        assert self._database is not None
+        await self._database.check_complete(id)
+        is_stored = id != LIVE and await self._database.read("SELECT 1 FROM rooms WHERE id = ?", id)
+        return self._database if is_stored else None
 
     async def _forget_old(self, since: float) -> None:
         assert self._database is not None
-        for id in await self._old_rooms(self._database, self.asleep, since):
-            self.asleep.discard(id)
-            forget_room(self._database.of(id), id)
+        for id in await self._old_rooms(self._database, self.rooms, since):
+            if id not in self.rooms and id not in self._waking:
+                forget_room(self._database.of(id), id)
 
-    async def _old_rooms(self, database: Database, asleep: set[str], since: float) -> list[str]:
-        old, self._touched_rooms = await old_rooms(database, asleep, since, self.settings.max_kept_rooms)
+    async def _old_rooms(self, database: Database, awake: Iterable[str], since: float) -> list[str]:
+        limit = self.settings.max_kept_rooms
+        old, self._touched_rooms = await old_rooms(database, [LIVE, *awake], since, limit)
         return old
 
     def _sleep(self, room: Room) -> None:
         """Close a room that nobody uses. Where there is a database, it can come back."""
         if self._database is not None:
             room.keep()
-            self.asleep.add(room.id)
         self._close(room)
 
     def _close(self, room: Room) -> None:
@@ -424,6 +420,10 @@ class Hub:
         return time.monotonic() - room.record.last_used > self.settings.idle_minutes * 60 and self._may_sleep(
             room
         )
+
+
+def _new_id() -> str:
+    return "".join(secrets.choice(LETTERS) for _ in range(ID_LETTERS))
 
 
 def _machines_of(config: ClusterConfig) -> object:

@@ -42,6 +42,9 @@ IS_TOUCHED = (
 )
 """Whether a room has a command, or has lost its oldest ones. The live room gives `load` by itself."""
 
+NO_LIMIT = 2**62
+"""SQLite takes an OFFSET only after a LIMIT."""
+
 HISTORY_SECONDS = 1.0
 """Of computing, spent for the sake of history alone: a branch that needs more to get from an earlier
 beginning to its latest keyframe begins there."""
@@ -109,20 +112,24 @@ async def read_room(database: Database, id: str) -> StoredRoom | None:
     )
 
 
-async def old_rooms(database: Database, asleep: set[str], since: float, most: int) -> tuple[list[str], int]:
+async def old_rooms(database: Database, awake: list[str], since: float, most: int) -> tuple[list[str], int]:
     """Return the sleeping rooms to delete, and how many stay because they hold somebody's work.
 
     A room goes if it has not been used since then, or if it is untouched and more than `most` sleep. The
-    rooms of classes stay, and are not counted.
+    rooms of classes stay, and are not counted. `awake` must not be empty.
     """
-    rows = await database.read(
-        f"SELECT id, used, {IS_TOUCHED} AS touched FROM rooms"
-        " WHERE id NOT IN (SELECT id FROM needed WHERE what = 'room') ORDER BY touched DESC, used DESC"
+    sleeping = (
+        f"FROM rooms WHERE id NOT IN ({', '.join('?' * len(awake))})"
+        " AND id NOT IN (SELECT id FROM needed WHERE what = 'room')"
     )
-    expired = [id for id, used, _ in rows if id in asleep and used < since]
-    others = [(id, touched) for id, used, touched in rows if id in asleep and used >= since]
-    surplus = [id for id, touched in others[most:] if not touched]
-    return expired + surplus, sum(touched for _, touched in others)
+    expired = await database.read(f"SELECT id {sleeping} AND used < ?", *awake, since)
+    recent = f"{sleeping} AND used >= ?"
+    ((touched,),) = await database.read(f"SELECT count(*) {recent} AND {IS_TOUCHED}", *awake, since)
+    surplus = await database.read(
+        f"SELECT id {recent} AND NOT {IS_TOUCHED} ORDER BY used DESC LIMIT {NO_LIMIT} OFFSET ?",
+        *(*awake, since, max(0, most - touched)),
+    )
+    return [id for (id,) in expired + surplus], touched
 
 
 async def is_untouched(database: Database, id: str) -> bool:

@@ -18,8 +18,7 @@ from app.storage.leases import ALIVE, LeasedDatabase, Leases
 from app.storage.postgresql import Postgresql
 from protocols.edition import LATEST
 
-NOBODYS = f"""SELECT id FROM rooms WHERE NOT EXISTS (SELECT 1 FROM leases JOIN servers
-    ON servers.id = leases.server WHERE leases.room = rooms.id AND {ALIVE})"""
+LEASED = f"SELECT room FROM leases JOIN servers ON servers.id = leases.server WHERE {ALIVE}"
 
 
 class SharedHub(Hub):
@@ -58,9 +57,6 @@ class SharedHub(Hub):
     async def locate(self, id: str) -> None:
         with suppress(Refused):  # whoever comes is told so
             await self.find(id)
-
-    def _may_sleep_there(self, id: str) -> bool:
-        return True
 
     def _database_for_new(self, id: str) -> Database:
         if self._has_ended:
@@ -156,8 +152,8 @@ class SharedHub(Hub):
 
     async def _forget_old(self, since: float) -> None:
         assert self._database is not None
-        nobodys = {id for (id,) in await self._database.read(NOBODYS)} - {LIVE}
-        for id in await self._old_rooms(self._database, nobodys, since):
+        leased = [id for (id,) in await self._database.read(LEASED)]
+        for id in await self._old_rooms(self._database, leased, since):
             try:
                 held = await self.leases.claim(id)
             except HeldElsewhere:

@@ -183,7 +183,7 @@ async def test_only_a_class_of_this_room_keeps_it(tmp_path, released):
     await store(tmp_path / "q.db", released, use)
     async with started(tmp_path / "q.db") as (running, room):
         assert room.config.script == LIVE.script
-        assert len(running.hub.asleep) == 1
+        assert await running.database.read("SELECT count(*) FROM rooms WHERE id <> 'live'") == [(1,)]
 
 
 def rows(path):

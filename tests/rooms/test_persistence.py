@@ -103,7 +103,7 @@ async def test_everything_comes_back_to_the_same_moment(tmp_path: Path) -> None:
         before, life, current = pictures(room), room.record.life, room.tree.current.id
     assert len(before) == 3
     async with server(tmp_path / "q.db") as second:
-        assert room.id in second.hub.asleep
+        assert room.id not in second.hub.rooms
         again = await second.hub.find(room.id)
         assert pictures(again) == before
         assert (again.record.life, again.tree.current.id, again.record.title) == (life, current, TITLE)
@@ -356,6 +356,18 @@ async def test_the_live_room_comes_back_at_once_and_another_cluster_does_not(tmp
         await running.database.close()
 
 
+async def stored_rooms(database) -> set[str]:
+    return {id for (id,) in await database.read("SELECT id FROM rooms")}
+
+
+async def test_asking_for_an_unknown_room_puts_no_other_to_sleep(tmp_path: Path) -> None:
+    async with server(tmp_path / "q.db", max_rooms=2) as running:
+        rooms = {running.make().id for _ in range(2)}
+        with pytest.raises(Refused, match="was not found"):
+            await running.hub.find("nowhere")
+        assert running.hub.rooms.keys() == rooms
+
+
 async def test_what_is_old_and_too_many_is_forgotten(tmp_path: Path) -> None:
     async with server(tmp_path / "q.db") as first:
         rooms = [first.make().id for _ in range(5)]
@@ -363,7 +375,7 @@ async def test_what_is_old_and_too_many_is_forgotten(tmp_path: Path) -> None:
             first.database.write("UPDATE rooms SET used = used - ? WHERE id = ?", age * 86_400, id)
     async with server(tmp_path / "q.db", keep_days=3.5, max_kept_rooms=3) as second:
         await second.hub._tidying
-        assert second.hub.asleep == set(rooms[:3])
+        assert await stored_rooms(second.database) == set(rooms[:3])
         for table in ("rooms", "branches"):
             assert await second.database.read(f"SELECT count(*) FROM {table}") == [(3,)]
         with pytest.raises(Refused, match="was not found"):
@@ -379,7 +391,7 @@ async def test_at_the_limit_untouched_rooms_go_and_then_the_newcomer_is_refused(
         first.make()
     async with server(tmp_path / "q.db", max_kept_rooms=2) as second:
         await second.hub._tidying
-        assert second.hub.asleep == {room.id for room in used}
+        assert await stored_rooms(second.database) == {room.id for room in used}
         with pytest.raises(Refused, match="full"):
             second.hub.check_new_room("192.0.2.1")
         second.hub.check_new_room("192.0.2.1", "classes")

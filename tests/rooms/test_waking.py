@@ -16,7 +16,7 @@ def test_a_refusal_that_nobody_waits_for_any_more_is_not_logged(caplog):
             await has_left.wait()
             raise Unavailable
 
-        hub.asleep.add("a")
+        hub._database = object()
         hub._database_of = unavailable
         asking = asyncio.create_task(hub.find("a"))
         await asyncio.sleep(0)
