@@ -35,7 +35,7 @@ CORE_COMMANDS = {
         ("--output",),
     ),
     "site": Command("app.site.cli", "write everything as static files, for any web server"),
-    "backup": Command("app.storage.cli", "copy the whole database into one file, also while a server runs"),
+    "backup": Command("app.server.cli", "copy the whole database into one file, also while a server runs"),
     "move": Command("app.storage.cli", "copy all data into another, empty database"),
     "servers": Command("app.server.cli", "list the servers that share this database"),
     "healthcheck": Command("app.server.cli", "check whether the server with these settings works"),

@@ -1,4 +1,4 @@
-"""`quorumscope serve`, `servers` and `healthcheck`."""
+"""`quorumscope serve`, `backup`, `servers` and `healthcheck`."""
 
 from __future__ import annotations
 
@@ -44,6 +44,13 @@ def add_serve(commands: Any) -> None:
     serve.set_defaults(run=_run_serve)
 
 
+def add_backup(commands: Any) -> None:
+    """Add the command to the program's."""
+    backup = commands.add_parser("backup")
+    backup.add_argument("target", metavar="FILE", help="a file that does not exist; - is standard output")
+    backup.set_defaults(run=_run_backup)
+
+
 def add_servers(commands: Any) -> None:
     """Add the command to the program's."""
     servers = commands.add_parser("servers")
@@ -64,6 +71,20 @@ def _run_serve(given: argparse.Namespace) -> int:
     for wing in wings():
         wing.check(settings)
     return _serve(settings, given)
+
+
+def _run_backup(given: argparse.Namespace) -> int:
+    from app.settings import load_settings
+    from app.storage.backup import back_up
+    from app.storage.file import CannotKeep
+
+    source = load_settings().database
+    try:
+        back_up(source, given.target)
+    except CannotKeep as error:
+        return complain(str(error), 1)
+    print(f"Copied all of {Path(source).absolute()}.", file=sys.stderr)
+    return 0
 
 
 def _run_servers(_: argparse.Namespace) -> int:

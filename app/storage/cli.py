@@ -1,36 +1,14 @@
-"""`quorumscope backup FILE`, `quorumscope move FROM TO` and `quorumscope servers`."""
+"""`quorumscope move FROM TO` and `quorumscope servers`."""
 
 from __future__ import annotations
 
 import argparse
 import asyncio
 import sys
-from pathlib import Path
 
 SERVERS = """SELECT address, servers.version, count(leases.room), viewers,
     extract(epoch FROM clock_timestamp() - until)::float8
     FROM servers LEFT JOIN leases ON leases.server = servers.id GROUP BY servers.id ORDER BY address"""
-
-
-def add_backup(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
-    backup = commands.add_parser("backup")
-    backup.add_argument("target", metavar="FILE", help="a file that does not exist; - is standard output")
-    backup.set_defaults(run=lambda given: _back_up(given.target))
-
-
-def _back_up(target: str) -> int:
-    from app.settings import load_settings
-    from app.storage.backup import back_up
-    from app.storage.file import CannotKeep
-
-    source = load_settings().database
-    try:
-        back_up(source, target)
-    except CannotKeep as error:
-        print(error, file=sys.stderr)
-        return 1
-    print(f"Copied all of {Path(source).absolute()}.", file=sys.stderr)
-    return 0
 
 
 def add_move(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
