@@ -13,6 +13,7 @@ from urllib.parse import urlsplit
 from pydantic import Field, SecretStr, ValidationError, ValidationInfo, field_validator
 from pydantic_settings import BaseSettings, NoDecode, SettingsConfigDict
 
+from app.host_names import host_pattern, origin_as_sent
 from app.terminal import Complaint
 
 PREFIX = "QUORUMSCOPE_"
@@ -60,8 +61,9 @@ class Settings(BaseSettings):
     allowed_hosts: Annotated[list[str], NoDecode] = Field(
         default_factory=list,
         description="Names, separated by commas, that requests can have in Host, besides those of this "
-        "machine, of the public URL and of the allowed origins. If it is empty, a server that other "
-        "computers can reach accepts every name.",
+        "machine, of the public URL and of the allowed origins. `*.example.org` means its subdomains, and * "
+        "every name. A port is ignored. If it is empty, a server that other computers can reach accepts "
+        "every name. Probes and `/metrics` can always use an IP address.",
     )
     embedded_by: Annotated[list[str], NoDecode] = Field(
         default_factory=lambda: ["*"],
@@ -400,6 +402,16 @@ class Settings(BaseSettings):
             )
         return value
 
+    @field_validator("allowed_hosts")
+    @classmethod
+    def _host_patterns(cls, value: list[str]) -> list[str]:
+        return [host_pattern(part) for part in value]
+
+    @field_validator("allowed_origins")
+    @classmethod
+    def _origins_as_sent(cls, value: list[str]) -> list[str]:
+        return [origin_as_sent(part) for part in value]
+
     @field_validator("allowed_origins", "allowed_hosts", "embedded_by", mode="before")
     @classmethod
     def _commas(cls, value: object) -> object:
@@ -431,7 +443,8 @@ def load_settings() -> Settings:
         first = error.errors()[0]
         field = str(first["loc"][0])
         name = PREFIX + field.upper()
-        reason = first["msg"][0].lower() + first["msg"][1:]
+        message = first["msg"].removeprefix("Value error, ")
+        reason = message[0].lower() + message[1:]
         if first["type"] == "string_pattern_mismatch":
             examples = Settings.model_fields[field].examples or []
             reason = f"it is written like {examples[0]}"

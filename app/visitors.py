@@ -1,10 +1,12 @@
 """Where a connection comes from: the same machine, one of our own pages, or elsewhere."""
 
+from fnmatch import fnmatchcase
 from ipaddress import ip_address
 from urllib.parse import unquote_to_bytes, urlsplit
 
 from starlette.requests import HTTPConnection
 
+from app.host_names import is_ip_address
 from app.own_address import NoNetwork, own_address
 from app.settings import EVERYWHERE, Settings
 from app.sim.errors import Refused
@@ -16,6 +18,7 @@ COURSE_COOKIE = "qs-course-"
 SEAT_COOKIE = "qs-seat-"
 """With a class's id, it names the cookie of a student's seat, as in app/teach/classes/registry.py."""
 LOCAL_NAMES = ("localhost", "127.0.0.1", "::1")
+PROBED_PATHS = ("/healthz", "/readyz", "/metrics")
 
 
 def host_in(authority: str) -> str | None:
@@ -75,10 +78,14 @@ def _answers_to(host: str, settings: Settings, connection: HTTPConnection) -> bo
 
     A foreign page can point its own name at 127.0.0.1 (DNS rebinding), so a server that listens only there
     refuses unknown names. A server that other computers reach cannot know what they call it. Browsers always
-    send a name, and a proxy's health check may send none.
+    send a name. A probe sends the address of a pod or a container, which nobody knows beforehand, or nothing.
     """
     public = (urlsplit(url).hostname for url in (settings.public_url, *settings.allowed_origins) if url)
-    if _is_local_name(host) or host in map(str.lower, settings.allowed_hosts) or host in public:
+    if _is_local_name(host) or host in public or host == settings.host.lower():
+        return True
+    if any(fnmatchcase(host.removesuffix("."), pattern) for pattern in settings.allowed_hosts):
+        return True
+    if connection.scope["path"] in PROBED_PATHS and (not host or is_ip_address(host)):
         return True
     arrived_at, *_ = connection.scope.get("server") or ("",)
     is_only_local = _is_local_name(settings.host) and is_loopback(arrived_at)

@@ -112,6 +112,21 @@ def test_a_name_that_is_not_ours_is_not_answered() -> None:
         assert served.http.get("/ws/rooms/live", headers=opening).status_code == 421
 
 
+def test_probes_may_use_an_address_that_pages_may_not():
+    with serving(live=False, allowed_hosts="quorum.example:8000, *.school.example", metrics=True) as served:
+
+        def statuses(paths, hosts):
+            return {served.http.get(path, headers={"Host": it}).status_code for path in paths for it in hosts}
+
+        probed, pods = ("/healthz", "/readyz", "/metrics"), ("10.244.1.7:8000", "[fd00::7]:8000", "")
+        assert statuses(probed, pods) == {200}
+        assert statuses(probed, ["evil.example"]) == statuses(["/api/protocols"], pods) == {421}
+        assert statuses(probed, ["quorum.example", "Quorum.example.:80", "a.school.example"]) == {200}
+        assert statuses(probed, ["school.example", "evilschool.example", "a.school.example.evil"]) == {421}
+    with serving(live=False, allowed_hosts="*") as served:
+        assert statuses(["/api/protocols"], ["any.example"]) == {200}
+
+
 def test_a_page_that_may_post_is_named_in_whole() -> None:
     with serving(allowed_origins="https://school.example") as served:
 
