@@ -161,7 +161,7 @@ class Settings(BaseSettings):
     max_kept_rooms: int = Field(
         default=10_000,
         ge=1,
-        description="Sleeping rooms in the file, besides those of classes. If there are more, those without "
+        description="Rooms in the database, besides those of classes. If there are more, those without "
         "a command are deleted. If all have commands, new rooms run in their visitors' browsers.",
     )
 
@@ -271,6 +271,8 @@ class Settings(BaseSettings):
         " nothing is stored. The room 'live' does neither.",
     )
 
+    max_plans: int = Field(default=20_000, ge=1, description="Stored plans of classes.")
+    max_courses: int = Field(default=10_000, ge=1, description="Stored courses.")
     max_lessons: int = Field(
         default=2_000,
         ge=0,

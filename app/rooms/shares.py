@@ -1,7 +1,7 @@
 """Keeps one address from using up a limit of the server.
 
-The rule is the same for every limit: an address may have as many places as are still free. So nobody is
-refused while half are free, and one address alone never gets more than half.
+The rule is the same for every limit. Nobody is refused until the server is nearly full. From then on, an
+address that has as many places as are still free gets no more, so the rest goes to those who have few.
 """
 
 from collections import Counter
@@ -10,6 +10,8 @@ from ipaddress import ip_address, ip_network
 from app.rooms.bucket import MOST
 from app.sim.errors import Refused
 
+NEARLY_FULL = 0.8
+"""The part of a limit from which shares matter."""
 IPV6_PREFIX_BITS = 64
 """One computer can choose any address of such a network."""
 
@@ -28,7 +30,7 @@ def holder_of(address: str) -> str:
 
 def exceeds_share(holder: str, own: int, used: int, limit: int) -> bool:
     """Return whether a holder who has `own` of the `used` places may not have another."""
-    return bool(holder) and 0 < min(own, used) >= limit - used
+    return bool(holder) and used >= NEARLY_FULL * limit and 0 < min(own, used) >= limit - used
 
 
 class Shares:

@@ -15,10 +15,12 @@ from starlette.datastructures import State
 from app.custom_protocols.watching import Watch
 from app.jobs.process import WorkerProcess
 from app.jobs.queue import PROCESSES, WorkQueue, compute_in, thread_queue
+from app.keep_running import LastingTask
 from app.rendering.first_picture import FirstPictures
 from app.rendering.render import prepare_pages
 from app.rendering.way_in import WayIn
 from app.rooms.hub import LIVE, Hub
+from app.rooms.quotas import Quotas
 from app.rooms.room import Room
 from app.rooms.seating import NoClasses, Seating
 from app.rooms.shared import SharedHub
@@ -57,6 +59,7 @@ class Services(State):
         self.database = database or database_at(settings.database)
         self.client_ports = ClientPorts(settings)
         self.hub = _hub(settings, self.database, self.client_ports)
+        self.quotas = Quotas(self.database, settings)
         self.seating: Seating = NoClasses()
         self.fixed_rooms: dict[str, Callable[[str], Room]] = {}
         """What finds a room that is only looked at, by the prefix of its name."""
@@ -106,6 +109,9 @@ class Services(State):
             exit_stack.push_async_callback(asyncio.wait, [reading])
             exit_stack.callback(reading.cancel)
         exit_stack.push_async_callback(self.hub.stop)
+        counting = LastingTask("The task that counts what is stored", self.quotas.keep_counting)
+        counting.start()
+        exit_stack.push_async_callback(counting.stop)
         for job in jobs:
             await exit_stack.enter_async_context(job.running(self))
         exit_stack.push_async_callback(self.client_ports.stop)

@@ -49,6 +49,7 @@ TABLES = {
     "lti_mark": "link, learner",
     "class_report": "class",
     "class_erasure": "class, person",
+    "holding": "kind, id",
 }
 """Each with the order of its rows."""
 AT_ONCE = 500

@@ -10,6 +10,7 @@ from starlette.responses import JSONResponse
 
 from app.rooms.branch import Branch
 from app.rooms.hub import Hub
+from app.rooms.quotas import Admission, Quota
 from app.rooms.room import Room
 from app.rooms.tree import check_moment
 from app.sim.errors import Refused
@@ -38,6 +39,12 @@ class Strict(BaseModel):
     """What a request may say."""
 
     model_config = ConfigDict(extra="forbid")
+
+
+async def admit(request: Request, quota: Quota, amount: int = 1) -> Admission:
+    """Return the visitor's permission to store something. Raises Refused at a limit of the server."""
+    admission: Admission = await request.app.state.quotas.admit(quota, address(request), amount)
+    return admission
 
 
 async def unique_keys(request: Request) -> None:

@@ -7,6 +7,7 @@ from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metri
 from prometheus_client.registry import Collector
 
 from app.rooms.hub import Hub
+from app.rooms.quotas import QUOTAS, Quotas
 from app.storage.writer import Writer
 
 COUNTERS = {
@@ -52,8 +53,27 @@ class StorageCollector(Collector):
         )
 
 
-def exposition(hub: Hub, database: Writer) -> bytes:
+class QuotaCollector(Collector):
+    def __init__(self, quotas: Quotas) -> None:
+        self._quotas = quotas
+
+    def collect(self) -> Iterator[Metric]:
+        quotas, labels = self._quotas, ["kind"]
+        used = GaugeMetricFamily("quorumscope_quota_used", "What is stored; images in bytes.", labels=labels)
+        limit = GaugeMetricFamily("quorumscope_quota_limit", "What may be stored.", labels=labels)
+        refusals = CounterMetricFamily(
+            "quorumscope_quota_refusals", "Requests refused at a limit or a share of it.", labels=labels
+        )
+        for quota in QUOTAS:
+            used.add_metric([quota.name], quotas.used.get(quota, 0))
+            limit.add_metric([quota.name], quota.limit(quotas.settings))
+            refusals.add_metric([quota.name], quotas.refusals[quota])
+        yield from (used, limit, refusals)
+
+
+def exposition(hub: Hub, database: Writer, quotas: Quotas) -> bytes:
     registry = CollectorRegistry(auto_describe=False)
     registry.register(HubCollector(hub))
     registry.register(StorageCollector(database))
+    registry.register(QuotaCollector(quotas))
     return generate_latest(registry)

@@ -49,7 +49,8 @@ async def metrics(request: Request) -> Response:
     from app.web.metrics import exposition
 
     return Response(
-        exposition(hub, request.app.state.database), headers={"Content-Type": CONTENT_TYPE_LATEST}
+        exposition(hub, request.app.state.database, request.app.state.quotas),
+        headers={"Content-Type": CONTENT_TYPE_LATEST},
     )
 
 

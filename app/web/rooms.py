@@ -8,6 +8,7 @@ from pydantic import Field, model_validator
 from app.jobs.queue import read_text, take_turn
 from app.rooms import wire
 from app.rooms.hub import Hub
+from app.rooms.quotas import ROOMS
 from app.rooms.sizes import Size, opened_cluster
 from app.sim.config import ClusterConfig, read_config, read_journal_config
 from app.sim.errors import Refused, find
@@ -18,7 +19,18 @@ from app.sim.timeline import KEEP_COMMANDS, Timeline
 from app.sim.trace import encode
 from app.texts import LANGS
 from app.visitors import address
-from app.web.dependencies import LAST, PROBLEMS, AHub, ARoom, MyRoom, SomePorts, Strict, json_bytes, not_kept
+from app.web.dependencies import (
+    LAST,
+    PROBLEMS,
+    AHub,
+    ARoom,
+    MyRoom,
+    SomePorts,
+    Strict,
+    admit,
+    json_bytes,
+    not_kept,
+)
 from app.web.room_models import RoomDescription
 from app.web.room_titles import title_of
 from app.zookeeper.client_ports import for_real_clients
@@ -100,6 +112,7 @@ async def make_room(
     true`, real ZooKeeper clients can connect at once. A `title` replaces the one that the room would get."""
     is_shipped = new.servers is not None or new.scenario in claims()
     hub.check_new_room(address(request), "shipped" if is_shipped else "rooms")
+    admission = await admit(request, ROOMS)
     title, timeline = await begin(new, hub, request)
     if new.title:
         title = dict.fromkeys(LANGS, new.title)
@@ -110,6 +123,7 @@ async def make_room(
     except Refused:
         client_ports.release(ports)
         raise
+    admission.record_room(room)
     if ports:
         await client_ports.open(room, ports)
     room.audience.driver_addresses.add(address(request))

@@ -2,11 +2,7 @@
 
 from contextlib import ExitStack
 
-import pytest
-
 from app.__main__ import main
-from app.rooms.shares import Shares
-from app.sim.errors import Refused
 from app.teach.courses import deleting
 from tests.serving import Member, serving
 from tests.teach.classes.held import Browser
@@ -70,36 +66,6 @@ def test_periods_in_postgresql(postgresql, caplog):
         delete_by_age(served, caplog)
 
 
-@pytest.mark.parametrize(
-    ("path", "limit", "body"),
-    [
-        ("plans", "MAX_PLANS", {"plan": EMPTY_PLAN}),
-        ("courses", "MAX_COURSES", {"title": "T", "ends": in_days(9)}),
-    ],
-    ids=["plans", "courses"],
-)
-def test_one_address_gets_half_and_a_full_server_refuses_the_newcomer(monkeypatch, path, limit, body):
-    monkeypatch.setattr(f"app.teach.web.limits.{limit}", 4)
-    with serving(live=False) as served:
-        stranger, teacher = visitor(served, "192.0.2.1"), visitor(served, "192.0.2.2")
-        stranger.post(path, **body)
-        stranger.post(path, **body)
-        assert stranger.post(path, 429, **body)["code"] == "address-share"
-        teacher.post(path, **body)
-        Browser(served).post(path, **body)
-        assert visitor(served, "192.0.2.3").post(path, 503, **body)["code"] == f"too-many-{path}"
-        assert (sum(owned(stranger)), sum(owned(teacher))) == (2, 1)
-
-
-def test_the_addresses_of_one_ipv6_network_have_one_share():
-    shares, full = Shares(), Refused("too-many-plans", limit=4)
-    for used in (0, 1):
-        shares.take(f"2001:db8::{used}", full, used, 4)
-    with pytest.raises(Refused, match="share"):
-        shares.take("2001:db8::9", full, 2, 4)
-    shares.take("2001:db8:1::9", full, 2, 4)
-
-
 def make_way_for_classes(served):
     teacher, stranger = Browser(served), Browser(served)
     early = teacher.post("classes", fresh=True)
@@ -124,25 +90,24 @@ def test_classes_make_way_in_postgresql(postgresql):
         make_way_for_classes(served)
 
 
-def test_open_pages_of_one_address_hold_half_of_the_classes():
-    with serving(live=False, max_classes=4) as served, ExitStack() as pages:
+def test_open_pages_of_one_address_leave_places_for_other_classes():
+    with serving(live=False, max_classes=5) as served, ExitStack() as pages:
         stranger = visitor(served, "192.0.2.1")
-        *first, third = [stranger.post("classes", plan=PLAN)["id"] for _ in range(3)]
-        for id in first:
+        for _ in range(4):
+            id = stranger.post("classes", plan=PLAN)["id"]
             pages.enter_context(stranger.talk(id, "lead")).hear("class")
-        assert pages.enter_context(stranger.talk(third, "lead")).ended()[0]["code"] == "too-many-classes"
         stranger.post("classes", 503, plan=PLAN)
         visitor(served, "192.0.2.2").post("classes", plan=PLAN)
 
 
-def test_one_address_gets_half_of_the_connections():
-    with serving(max_connections=4) as served, ExitStack() as pages:
+def test_one_address_leaves_connections_for_others():
+    with serving(max_connections=5) as served, ExitStack() as pages:
 
         def connect(address, **options):
             headers = {"X-Forwarded-For": address}
             return pages.enter_context(Member(served.address, "live", headers=headers, **options))
 
-        for _ in range(2):
+        for _ in range(4):
             connect("192.0.2.1").hear("welcome")
         assert connect("192.0.2.1", hello=False).ended()[0]["code"] == "server-full"
         connect("192.0.2.2").hear("welcome")

@@ -19,7 +19,7 @@ from threading import Lock
 from app.learn.lessons.lesson import Lesson
 from app.learn.lessons.runner import Run
 from app.learn.lessons.submitted import lesson_of, run_of
-from app.rooms.shares import Shares
+from app.rooms.quotas import Admission
 from app.sim.errors import Refused
 from app.storage.database import Database, keep
 from app.storage.digest import digest
@@ -52,9 +52,8 @@ class _LessonInUse:
 class VisitorsLessons:
     """The only one who knows the table. What is kept there is app/learn/lessons/submitted.py's."""
 
-    def __init__(self, database: Database, most: int) -> None:
+    def __init__(self, database: Database) -> None:
         self._db = database
-        self._most = most
         self._loop: asyncio.AbstractEventLoop
         self._recent: OrderedDict[str, _LessonInUse] = OrderedDict()
         self._reading = Lock()
@@ -64,14 +63,10 @@ class VisitorsLessons:
         """Remember the event loop that the database uses. Call this on that loop."""
         self._loop = asyncio.get_running_loop()
 
-    async def take_place(self, shares: Shares, address: str) -> None:
-        """Raise Refused if that address may not store another lesson. No lesson makes way for another."""
-        ((count,),) = await self._db.read("SELECT count(*) FROM lesson")
-        shares.take(address, Refused("lessons-full", limit=self._most), count, self._most)
-
-    async def add(self, text: str) -> str:
+    async def add(self, text: str, admission: Admission) -> str:
         """Store a lesson, and return its key when the lesson is on the disk."""
         key = secrets.token_urlsafe(18)
+        admission.record(self._db, digest(name_of(key)))
         add = self._db.write("INSERT INTO lesson VALUES (?, ?, ?, 0)", digest(name_of(key)), text, _now_ms())
         await keep(self._db, add)
         return key

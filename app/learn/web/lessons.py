@@ -20,6 +20,7 @@ from app.learn.web.first_picture import find_lesson
 from app.learn.web.shelf import AShelf, LessonName, Name, address_after
 from app.learn.web.stills import draw_small_stills
 from app.rendering.caching import cached_response
+from app.rooms.quotas import ROOMS
 from app.sim.describe import describe_services
 from app.sim.errors import Refused
 from app.sim.timeline import Journal as Commands
@@ -27,7 +28,7 @@ from app.sim.timeline import Timeline, plain_view
 from app.sim.trace import encode
 from app.texts import LANGS
 from app.visitors import address
-from app.web.dependencies import LAST, AHub, Strict, json_bytes, not_kept
+from app.web.dependencies import LAST, AHub, Strict, admit, json_bytes, not_kept
 from app.web.rooms import MadeRoom
 
 router = APIRouter(prefix="/api/lessons", tags=["lessons"])
@@ -118,10 +119,12 @@ async def play(
     if group:
         await request.app.state.seating.locate(group)
     hub.check_new_room(address(request), "shipped")
+    admission = await admit(request, ROOMS)
     run = await asyncio.to_thread(shelf.run, name)
     timeline = await asyncio.to_thread(_replay_to, run, at, hub.settings.max_events)
     title: dict[str, str] = {lang: run.lesson.texts[lang].title for lang in LANGS}
     room = hub.add(title, timeline, playing=False, for_visitor=True)
+    admission.record_room(room)
     made = MadeRoom(id=room.id, url=hub.settings.address_of_room(room.id), token=room.token)
     return made if await hub.keep_new(room) else not_kept(made)
 

@@ -25,7 +25,7 @@ LAST_CARD = "break-it"
 def install_shelf(services: Services) -> None:
     """Add `lessons` to the services, with their rooms. Other wings may add to `own_lesson_checks`."""
     settings = services.settings
-    brought = VisitorsLessons(services.database, settings.max_lessons) if settings.max_lessons else None
+    brought = VisitorsLessons(services.database) if settings.max_lessons else None
     shelf = services.lessons = Shelf(settings.lessons, brought)
     if settings.lessons not in (None, SITE_LESSONS) and not settings.lessons.is_dir():
         log.warning("There is no folder %s yet: its lessons are read once it is there.", settings.lessons)

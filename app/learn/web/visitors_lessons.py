@@ -10,10 +10,11 @@ from app.learn.lessons.submitted import examine
 from app.learn.lessons.visitors_lessons import VisitorsLessons, name_of
 from app.learn.lessons.zipped import example
 from app.learn.web.shelf import AShelf
+from app.rooms.quotas import LESSONS
 from app.sim.errors import Refused
 from app.texts import LANGS
 from app.visitors import address
-from app.web.dependencies import AHub, Strict
+from app.web.dependencies import AHub, Strict, admit
 
 router = APIRouter(tags=["lessons"])
 
@@ -58,7 +59,9 @@ async def keep(new: NewLesson, key: Key, given: SomeGiven, hub: AHub, request: R
     docs/lessons.md#without-a-shell. With `Authorization: Bearer KEY` it is the new version of the lesson that
     has this key. If the lesson has mistakes, `params.problems` lists all of them: `[{en, zh}…]`."""
     hub.check_new_room(address(request), "teaching")
-    await (given.text(name_of(key)) if key else given.take_place(hub.shares, address(request)))
+    if key:
+        await given.text(name_of(key))
+    admission = await admit(request, LESSONS, 0 if key else 1)
     text, problems = await compute(request, examine, new.zip)
     if problems:
         told = [{lang: problem.message(lang) for lang in LANGS} for problem in problems]
@@ -66,7 +69,7 @@ async def keep(new: NewLesson, key: Key, given: SomeGiven, hub: AHub, request: R
     if key:
         await given.change(key, text)
     else:
-        key = await given.add(text)
+        key = await given.add(text, admission)
     return KeptLesson(name=name_of(key), key=key)
 
 

@@ -4,8 +4,9 @@ or a class that has not ended shows it."""
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Callable, Collection
+from collections.abc import Awaitable, Callable, Collection
 
+from app.rooms.quotas import Admission
 from app.sim.errors import Refused
 from app.storage.database import Database, keep
 from app.storage.needed import drop_unused_images
@@ -29,14 +30,14 @@ class Images:
     def __init__(self, database: Database) -> None:
         self._db = database
 
-    async def add(self, plan: str, data: bytes, take_bytes: Callable[[int, int], None]) -> str:
+    async def add(self, plan: str, data: bytes, admit: Callable[[int], Awaitable[Admission]]) -> str:
         """Store an image for a plan, and return its id. Raises Refused beyond the limit of an image or a
-        plan. `take_bytes(used, new)` checks the server's limit."""
+        plan. `admit(new_bytes)` checks the server's limit."""
         media_type, id = media_type_of(data), hashlib.sha256(data).hexdigest()
         stored = await self._sizes_of_plan(plan)
         _check_plan_size(stored | {id: len(data)})
-        ((used,),) = await self._db.read("SELECT coalesce(sum(size), 0) FROM image WHERE id <> ?", id)
-        take_bytes(used, len(data))
+        admission = await admit(0 if await self.sizes([id]) else len(data))
+        admission.record(self._db, id)
         self._db.write(
             "INSERT INTO image VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING", id, media_type, len(data), data
         )

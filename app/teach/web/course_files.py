@@ -11,6 +11,7 @@ from pydantic import Field
 from app.learn.lessons.shelf import Shelf
 from app.learn.web.shelf import AShelf
 from app.rendering.language import language
+from app.rooms.quotas import COURSES, PLANS
 from app.sim.errors import Refused
 from app.storage.database import keep
 from app.teach.classes.images import MB, Images
@@ -34,11 +35,10 @@ from app.teach.web.class_results import download
 from app.teach.web.course_access import ADatabase, Now, Taught, the_database
 from app.teach.web.course_weeks import Ahead, TermStart, Zone, describe_plan
 from app.teach.web.courses import MadeCourse, Title
-from app.teach.web.limits import take_course, take_plans
 from app.teach.web.teacher import teacher_or_new
 from app.texts import Lang
 from app.visitors import address, prefix
-from app.web.dependencies import AHub, Strict, the_hub
+from app.web.dependencies import AHub, Strict, admit, the_hub
 
 router = APIRouter(prefix="/api", tags=["courses"])
 ANY_START = Term(EPOCH, "UTC", 0)
@@ -106,10 +106,13 @@ async def _create(
     ends = content.ends + EMPTY_COURSE_DAYS * DAY * is_empty
     if not now < ends <= now + MAX_DAYS * DAY:
         raise Refused("course-first-day", days=MAX_DAYS)
-    await take_course(request)
-    await take_plans(request, len(content.plans))
+    new_plans = [name.removeprefix(OWN_PLAN) for name in content.plans if name.startswith(OWN_PLAN)]
+    for_course, for_plans = await admit(request, COURSES), await admit(request, PLANS, len(new_plans))
     teacher, _ = await teacher_or_new(request, response, now)
     course = await new_course(db, teacher.id, title, ends)
+    for_course.record(db, course.id)
+    for plan_id in new_plans:
+        for_plans.record(db, plan_id)
     await keep(db, store_content(db, course, content, now))
     uploads = [
         MissingImage(image=id, plan=name)

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from pydantic import Field
 
 from app.learn.web.shelf import AShelf
+from app.rooms.quotas import COURSES
 from app.sim.errors import Refused
 from app.storage.database import Database, keep
 from app.teach.classes.registry import assistant_cookie
@@ -41,10 +42,9 @@ from app.teach.web.course_access import (
     remember,
     role_in,
 )
-from app.teach.web.limits import take_course
 from app.teach.web.teacher import hang_up_leads, teacher_or_new
 from app.visitors import address, prefix, public_address
-from app.web.dependencies import LAST, AHub, Strict
+from app.web.dependencies import LAST, AHub, Strict, admit
 
 router = APIRouter(prefix="/api/courses", tags=["courses"])
 Title = Annotated[str, Field(max_length=200)]
@@ -80,9 +80,10 @@ async def make_course(
     title = read_title(new.title)
     check_end(new.ends, now)
     hub.check_new_room(address(request), "teaching")
-    await take_course(request)
+    admission = await admit(request, COURSES)
     teacher, _ = await teacher_or_new(request, response, now)
     course = await new_course(db, teacher.id, title, new.ends)
+    admission.record(db, course.id)
     await keep(db, add_course(db, course))
     return MadeCourse(id=course.id, code=course.code, url=f"{prefix(request)}/course/{course.id}")
 

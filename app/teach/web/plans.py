@@ -14,6 +14,7 @@ from app.learn.web.shelf import AShelf
 from app.rendering.language import language
 from app.rendering.render import render
 from app.rendering.scripts import modules_of
+from app.rooms.quotas import IMAGES, PLANS
 from app.sim.errors import Refused
 from app.sim.scenario import catalogue
 from app.teach.classes.plan import Plan, SlidePart, check_plan_file, read_plan, ready_groups, ready_plans
@@ -24,12 +25,11 @@ from app.teach.courses.teachers import add_item
 from app.teach.lecture.part_rooms import question_runs
 from app.teach.web.class_plan import check_plan, check_resources, outline
 from app.teach.web.course_access import Now, known_teacher, plan_id
-from app.teach.web.limits import take_image, take_plans
 from app.teach.web.plan_links import check_runs
 from app.teach.web.teacher import new_teacher
 from app.texts import LANGS, Lang
 from app.visitors import address
-from app.web.dependencies import AHub, Strict, unique_keys
+from app.web.dependencies import AHub, Strict, admit, unique_keys
 
 router = APIRouter(prefix="/api", tags=["classes"])
 pages = APIRouter(include_in_schema=False)
@@ -105,10 +105,15 @@ async def keep(
     link, whose cookie a browser gets with its first plan."""
     hub.check_new_room(address(request), "teaching")
     await check_runs(plan, hub, request)
-    await take_plans(request, 1)
+    admission = await admit(request, PLANS)
     db = request.app.state.database
     teacher = await known_teacher(request) or (await new_teacher(request, response, now))[0]
-    return KeptPlan(key=await plans.add(plan, lambda id: add_item(db, teacher.id, "plan", id)))
+
+    def note_owners(id: str) -> None:
+        add_item(db, teacher.id, "plan", id)
+        admission.record(db, id)
+
+    return KeptPlan(key=await plans.add(plan, note_owners))
 
 
 @router.get("/plans/ready")
@@ -173,7 +178,7 @@ async def slide_previews(id: PlanId, plans: SomePlans, response: Response) -> di
 async def add_image(id: PlanId, image: NewImage, plans: SomePlans, request: Request) -> StoredImage:
     """Store an image for the slides of the plan whose key is in `Authorization: Bearer KEY`."""
     await plans.find_by_id(id)
-    return StoredImage(id=await plans.images.add(id, image.data, partial(take_image, request)))
+    return StoredImage(id=await plans.images.add(id, image.data, partial(admit, request, IMAGES)))
 
 
 @router.get("/images/{id}", responses={200: {"content": {"image/*": {}}}})
