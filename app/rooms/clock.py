@@ -74,6 +74,11 @@ class Clock:
                     seconds, branch.due_seconds = branch.due_seconds, 0.0
                     self._advance(branch, seconds, show)
 
+    def tick_for_clients(self, wall_seconds: float) -> None:
+        """Advance only the room's branch, and only if external clients use it."""
+        if self.has_clients and self._tree.current.playing:
+            self._advance(self._tree.current, wall_seconds, show=True)
+
     def leap(self) -> bool:
         """Leap, at speed `max`, straight to what external clients wait for. Return False if none of them
         waits."""

@@ -18,6 +18,7 @@ from app.rooms.bucket import Bucket
 from app.rooms.clock import Clock
 from app.rooms.demos import CopyDemos, Demos
 from app.rooms.departures import Departures
+from app.rooms.gate import Gate
 from app.rooms.loads import Loads, has_live_script
 from app.rooms.metrics import Metrics
 from app.rooms.persistence import Persistence, StoredBranch
@@ -67,6 +68,7 @@ class Room:
         self.permanent = permanent
         self.barrier = WriteBarrier()
         self.audience = Audience(record, settings, self.barrier)
+        self.gate = Gate(self.audience)
         self.clock = Clock(record, settings, self._publish, self._on_branch_stopped)
         self.demos = Demos(record, self.clock, self.audience, self.external_command, permanent)
         self.copy_demos = CopyDemos(record, self.clock, self.audience, self._execute_on, permanent)
@@ -132,6 +134,8 @@ class Room:
     def end(self) -> None:
         for clients in self.clock.external:
             clients.on_end()
+        if self.gate.guard is not None:
+            self.gate.guard.on_end()
         self.barrier.close()
 
     # -- people ----------------------------------------------------------------------------------
@@ -181,7 +185,11 @@ class Room:
     # -- time ------------------------------------------------------------------------------------
 
     def tick(self, wall_seconds: float, show: bool = True) -> None:
-        """Advance the room by so much wall time. With `show`, everybody is shown what has happened."""
+        """Advance the room by so much wall time. With `show`, everybody is shown what has happened.
+        Behind a closed gate, time goes on only for external clients."""
+        if self.gate.is_closed:
+            self.clock.tick_for_clients(wall_seconds)
+            return
         self._execute_wills()
         if any(clients.are_present for clients in self.clock.external):
             self.tree.current.outrun_story()
@@ -210,6 +218,8 @@ class Room:
     def _publish(self, branch: Branch, events: list[Event], at_once: bool = True) -> None:
         self.metrics.events += len(events)
         self.metrics.batches += 1
+        if self.gate.guard is not None and branch is self.tree.current:
+            self.gate.guard.inspect(events)
         if self.persistence is not None:
             self.persistence.store_branch(branch)
         if at_once:

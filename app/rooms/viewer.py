@@ -74,9 +74,28 @@ class Viewer:
         self._resync = resync
         self._barrier = barrier or WriteBarrier()
         self._catching_up: asyncio.Task[None] | None = None
+        self._held: tuple[list[str], str] | None = None
+        """While the room's gate is closed: what waits to be sent, and `config_text` from before."""
 
     def push(self, text: str) -> None:
-        self._barrier.run_when_durable(partial(self._send_now, text))
+        if self._held is not None:
+            self._held[0].append(text)
+        else:
+            self._barrier.run_when_durable(partial(self._send_now, text))
+
+    def hold_messages(self) -> None:
+        self._held = [], self.config_text
+
+    def release_messages(self) -> None:
+        held, self._held = self._held, None
+        for text in held[0] if held else ():
+            self.push(text)
+
+    def discard_messages(self) -> None:
+        """Send the present state in place of what was held."""
+        if self._held is not None:
+            (_, self.config_text), self._held = self._held, None
+        self._resync(self)
 
     def _send_now(self, text: str) -> None:
         if self.is_behind or self.has_left:

@@ -16,6 +16,7 @@ from app.sim.config import ClusterConfig
 from app.sim.errors import Refused, find
 from app.zookeeper import SERVICE
 from app.zookeeper.sockets import LAST_PORT, listening_socket, reason
+from app.zookeeper.typed import drivers_command
 from app.zookeeper.vault import Vault
 from protocols.registry import client_of
 
@@ -93,6 +94,9 @@ class ClientPorts:
         listener = self.listeners.pop(room.id, None)
         if listener is not None:
             listener.close()
+
+    def drivers_command(self, room: Room, text: str) -> str:
+        return drivers_command(room, text)
 
     def on_woken(self, room: Room) -> None:
         self.seal_past(room)
