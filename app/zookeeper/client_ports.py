@@ -9,6 +9,7 @@ import socket
 from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
+from app.rooms import wire
 from app.rooms.hub import LIVE
 from app.rooms.room import Room
 from app.settings import Settings
@@ -95,7 +96,7 @@ class ClientPorts:
         if listener is not None:
             listener.close()
 
-    def drivers_command(self, room: Room, text: str) -> str:
+    def drivers_command(self, room: Room, text: str, at: wire.At | None) -> str:
         return drivers_command(room, text)
 
     def on_woken(self, room: Room) -> None:
