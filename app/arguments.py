@@ -1,12 +1,13 @@
 """What the command line's options take: argparse tells in a sentence what is wrong with it."""
 
 import re
-import tomllib
 from argparse import ArgumentTypeError
 from contextlib import suppress
 from ipaddress import ip_address
 from math import inf
 from typing import Any
+
+import tomli
 
 
 def positive_number(text: str) -> float:
@@ -63,6 +64,6 @@ def option(text: str) -> tuple[str, Any]:
     name, sign, value = text.partition("=")
     if not (name and sign):
         raise ArgumentTypeError(f"{text!r} is not an option and its value, such as acks=false")
-    with suppress(tomllib.TOMLDecodeError):
-        return name, tomllib.loads(f"value = {value}")["value"]
+    with suppress(tomli.TOMLDecodeError):
+        return name, tomli.loads(f"value = {value}")["value"]
     return name, value

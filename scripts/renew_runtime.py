@@ -31,7 +31,7 @@ COMPILED = ("msgspec", "pydantic-core")
 PURE = (
     *("aiosqlite", "annotated-doc", "annotated-types", "anyio", "chardet", "fastapi"),
     *("opentelemetry-api", "pydantic", "pydantic-settings", "python-dotenv", "pyyaml"),
-    *("starlette", "typing-extensions", "typing-inspection"),
+    *("starlette", "tomli", "typing-extensions", "typing-inspection"),
 )
 """Packages in Python alone, as the virtual environment has them."""
 LEFT_OUT = re.compile(
@@ -40,7 +40,7 @@ LEFT_OUT = re.compile(
     r"|venv|wsgiref|xml|xmlrpc|http/server|urllib/robotparser|encodings/(mac_|cp[78]|iso8859_|koi|ptcp|kz|tis|hp_)\w*"
     r"|_pyio|bdb|cProfile|cmd|code|compileall|doctest|filecmp|fileinput|ftplib|imaplib|mailbox|modulefinder|netrc"
     r"|optparse|pdb|pickletools|plistlib|poplib|profile|pstats|pyclbr|pydoc|runpy|smtplib|socketserver|symtable"
-    r"|tabnanny|timeit|trace|turtle|wave|webbrowser|zipapp)(/|\.py$)"
+    r"|tabnanny|timeit|tomllib|trace|turtle|wave|webbrowser|zipapp)(/|\.py$)"
     # Of the packages: other event loops, tests, command lines, deprecated interfaces.
     r"|anyio/(_backends/_trio|pytest_plugin)|fastapi/(cli|testclient|__main__)|starlette/testclient"
     r"|chardet/(cli|__main__|evaluation|models/training_metadata)"

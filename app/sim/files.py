@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import re
 import sys
-import tomllib
 from pathlib import Path
 from typing import Any
+
+import tomli
 
 from app.sim.encoding import decode_text
 from app.sim.errors import Refused
@@ -33,11 +34,11 @@ def parse_toml(text: str) -> dict[str, Any]:
     """Parse a TOML document. Raises Refused, naming the line."""
     try:
         check_toml(text)
-        values = tomllib.loads(text)
+        values = tomli.loads(text)
         check_nesting(values)
     except RecursionError:
         raise Refused("toml", what=Refused("too-deep", most=DEEPEST)) from None
-    except (tomllib.TOMLDecodeError, Refused) as error:
+    except (tomli.TOMLDecodeError, Refused) as error:
         raise Refused(
             "toml", what=error if isinstance(error, Refused) else _cause(text, str(error))
         ) from None
@@ -45,7 +46,7 @@ def parse_toml(text: str) -> dict[str, Any]:
 
 
 def _cause(text: str, said: str) -> Refused | str:
-    """Return the cause of the most common mistakes in the reader's language, and else what tomllib said."""
+    """Return the cause of the most common mistakes in the reader's language, and else what tomli said."""
     if place := re.search(r"at line (\d+), column (\d+)\)$", said):
         line, column = map(int, place.groups())
         if said.startswith(("Cannot overwrite", "Cannot declare", "Duplicate inline")):

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-import tomllib
 from typing import Any
+
+import tomli
 
 from app.check.explore import toml
 
@@ -11,7 +12,7 @@ from app.check.explore import toml
 def as_test(scenario: str) -> str:
     """Turn the scenario that a hunt has found into a test. The scenario expects that something breaks, and
     the test expects that it does not."""
-    values: dict[str, Any] = tomllib.loads(scenario)
+    values: dict[str, Any] = tomli.loads(scenario)
     if not values.get("expect"):  # a handler raises something, which ends the run
         return scenario
     values["step"] = [step for step in values["step"] if "when" not in step]

@@ -1,9 +1,9 @@
 """The chapters of the ZooKeeper course. Its page, the search and the slides of its two plans read these."""
 
-import tomllib
 from functools import cache
 from pathlib import Path
 
+import tomli
 from pydantic import Field
 
 from app.learn.topics.source import Words
@@ -55,6 +55,6 @@ def chapters() -> dict[str, Chapter]:
     found = {}
     for evening in EVENINGS:
         text = Path(__file__).with_name(f"evening-{evening}.toml").read_text(encoding="utf-8")
-        for number, (id, table) in enumerate(tomllib.loads(text).items(), start=1):
+        for number, (id, table) in enumerate(tomli.loads(text).items(), start=1):
             found[id] = Chapter(id=id, evening=evening, number=f"{evening}.{number}", **table)
     return found

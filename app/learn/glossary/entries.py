@@ -5,13 +5,13 @@ The folders have one file for each topic. Each entry is a table, and names its s
 
 from __future__ import annotations
 
-import tomllib
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from functools import cache
 from pathlib import Path
 from typing import Any
 
+import tomli
 from pydantic import Field
 
 from app.learn.lessons.shelf import Shelf
@@ -103,7 +103,7 @@ def _tables(folder: str) -> Iterator[dict[str, Any]]:
 
 
 def _read(name: str) -> dict[str, Any]:
-    return tomllib.loads((HOME / f"{name}.toml").read_text(encoding="utf-8"))
+    return tomli.loads((HOME / f"{name}.toml").read_text(encoding="utf-8"))
 
 
 @cache

@@ -1,10 +1,10 @@
 """Ways through the course that are shorter than all of it: `content/paths.toml`. Their names are
 `lessons.path.NAME…` in the catalogues."""
 
-import tomllib
 from functools import cache
 from typing import Any
 
+import tomli
 from pydantic import Field, TypeAdapter
 
 from app.learn.chapters.source import Chapter, chapters
@@ -48,7 +48,7 @@ Path = dict[str, list[Stop]]
 
 @cache
 def paths() -> dict[str, Path]:
-    table = tomllib.loads((HOME / "paths.toml").read_text(encoding="utf-8"))
+    table = tomli.loads((HOME / "paths.toml").read_text(encoding="utf-8"))
     return TypeAdapter(dict[str, Path]).validate_python(table)
 
 

@@ -1,8 +1,8 @@
 """The line to remember at the end of each lesson of the course: `content/remember.toml`."""
 
-import tomllib
 from functools import cache
 
+import tomli
 from pydantic import TypeAdapter
 
 from app.learn.lessons.lesson import HOME, Lesson
@@ -11,7 +11,7 @@ from app.texts import Lang
 
 @cache
 def lines_to_remember() -> dict[str, dict[Lang, str]]:
-    table = tomllib.loads((HOME / "remember.toml").read_text(encoding="utf-8"))
+    table = tomli.loads((HOME / "remember.toml").read_text(encoding="utf-8"))
     return TypeAdapter(dict[str, dict[Lang, str]]).validate_python(table)
 
 

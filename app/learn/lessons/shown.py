@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-import tomllib
 from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
+
+import tomli
 
 from app.learn.lessons.lesson import FILE, HOME
 from app.learn.lessons.reading import refusal_at
@@ -58,6 +59,6 @@ def changed_servers(run: Run, start: Moment, rest: Moment) -> list[str]:
 @cache
 def _folders_on_paths() -> set[Path]:
     """Read the paths' file directly, because the module `paths` depends on the checks."""
-    paths = tomllib.loads((HOME / "paths.toml").read_text(encoding="utf-8"))
+    paths = tomli.loads((HOME / "paths.toml").read_text(encoding="utf-8"))
     stops = (it for path in paths.values() for stops in path.values() for it in stops)
     return {HOME.resolve() / it["lesson"] for it in stops}

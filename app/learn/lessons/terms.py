@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import re
-import tomllib
 from functools import cache
 from typing import Any, NamedTuple
+
+import tomli
 
 from app.learn.lessons.lesson import FILE, HOME, Lesson, Step
 from app.learn.lessons.reading import read_table
@@ -26,7 +27,7 @@ def key_of(term: str) -> str:
 
 @cache
 def _table() -> dict[str, Any]:
-    return tomllib.loads((HOME / "terms.toml").read_text(encoding="utf-8"))
+    return tomli.loads((HOME / "terms.toml").read_text(encoding="utf-8"))
 
 
 def places_of_explanation() -> dict[str, Explained]:

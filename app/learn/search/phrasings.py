@@ -1,8 +1,9 @@
 """How people ask for the glossary's entries and for pages, in their own words."""
 
-import tomllib
 from functools import cache
 from pathlib import Path
+
+import tomli
 
 from app.learn.glossary.entries import addresses
 
@@ -15,5 +16,5 @@ def phrasings() -> dict[str, list[str]]:
     return {
         key if file.stem == "pages" else addresses()[key]: texts
         for file in sorted(HOME.glob("*.toml"))
-        for key, texts in tomllib.loads(file.read_text(encoding="utf-8")).items()
+        for key, texts in tomli.loads(file.read_text(encoding="utf-8")).items()
     }

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import re
-import tomllib
 from functools import cache
 from pathlib import Path
 from typing import Annotated, Any
 
+import tomli
 from pydantic import Field
 
 from app.sim.config_parts import Strict
@@ -170,4 +170,4 @@ def addresses_by_protocol() -> dict[str, str]:
 
 
 def _read(id: str) -> dict[str, Any]:
-    return tomllib.loads((HOME / f"{id}.toml").read_text(encoding="utf-8"))
+    return tomli.loads((HOME / f"{id}.toml").read_text(encoding="utf-8"))

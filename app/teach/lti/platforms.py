@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import re
-import tomllib
 from importlib.util import find_spec
 from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
 import msgspec
+import tomli
 
 from app.installing import command_to_add
 
@@ -94,12 +94,12 @@ def read_platforms(file: Path) -> Platforms:
     if not find_spec("joserfc") or not find_spec("httpx2"):
         raise ValueError(f"LTI needs two more packages: {command_to_add('httpx2', 'joserfc')}")
     try:
-        listed = msgspec.convert(tomllib.loads(file.read_text(encoding="utf-8")), Platforms)
+        listed = msgspec.convert(tomli.loads(file.read_text(encoding="utf-8")), Platforms)
         if not listed.platform and not listed.register:
             raise msgspec.ValidationError("Object missing required field `platform`")
     except OSError as error:
         raise ValueError(f"this file cannot be read ({(error.strerror or str(error)).lower()})") from None
-    except (msgspec.ValidationError, UnicodeDecodeError, tomllib.TOMLDecodeError) as error:
+    except (msgspec.ValidationError, UnicodeDecodeError, tomli.TOMLDecodeError) as error:
         raise ValueError(f"{error}; docs/reference/lti.md shows such a file") from None
     for platform in listed.platform:
         check_platform(platform)
