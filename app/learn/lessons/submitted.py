@@ -19,6 +19,7 @@ from app.learn.lessons.rests import find_rests
 from app.learn.lessons.runner import Moment, Run, Span
 from app.learn.lessons.zipped import unzip_lesson
 from app.sim.config import read_journal_config
+from app.sim.encoding import decode_text
 from app.sim.errors import Refused
 from app.sim.files import read_text
 from app.sim.timeline import Timeline
@@ -49,7 +50,7 @@ class StoredLesson(msgspec.Struct):
     spans: list[KeptSpan]
 
 
-def examine(packed: bytes) -> tuple[str, list[Refused]]:
+def examine(packed: bytes, code_page: str = "") -> tuple[str, list[Refused]]:
     """Check a .zip as `lesson check` does, and return the lesson as it is kept, or everything that is wrong
     with it."""
     with TemporaryDirectory(prefix="quorumscope-") as place:
@@ -57,17 +58,25 @@ def examine(packed: bytes) -> tuple[str, list[Refused]]:
             name, files = unzip_lesson(packed)
         except Refused as refused:
             return "", [refused]
-        run, problems = check(_write(Path(place) / name, files))
+        run, problems = check(_write(Path(place) / name, files, code_page))
         if run is None or problems:
             return "", problems
         return _encode_lesson(run), []
 
 
-def _write(folder: Path, files: dict[str, bytes]) -> Path:
+def _write(folder: Path, files: dict[str, bytes], code_page: str) -> Path:
     folder.mkdir()
     for name, data in files.items():
-        (folder / name).write_bytes(data)
+        (folder / name).write_bytes(_in_utf8(data, code_page))
     return folder
+
+
+def _in_utf8(data: bytes, code_page: str) -> bytes:
+    """Return a file in UTF-8. One that is no text stays as it is, and the check names it."""
+    try:
+        return decode_text(data, "", code_page).encode()
+    except Refused:
+        return data
 
 
 def _encode_lesson(run: Run) -> str:

@@ -178,10 +178,10 @@ def moodle_file(
 
 
 def filled_sheet(
-    data: bytes, students: Sequence[Student], column: OutsideColumn, into: int | None
+    data: bytes, students: Sequence[Student], column: OutsideColumn, into: int | None, code_page: str = ""
 ) -> MarkFile:
     """Return the teacher's file with the marks in its column `into`, or in a new one. Raises Refused."""
-    sheets = read_sheets(data)
+    sheets = read_sheets(data, code_page)
     roster = roster_in(sheets)
     if into in _identifying(roster):
         raise Refused("marks-identifiers")
@@ -207,7 +207,7 @@ def filled_sheet(
             unfilled.append(msgspec.structs.replace(line, reason=line.reason or reason))
     if not found:
         raise refusal_for(sheets, "marks-nobody")
-    filled, extension = with_cells(data, sheets, cells, _name_cells(roster, found))
+    filled, extension = with_cells(data, sheets, cells, _name_cells(roster, found), code_page)
     marked = sum(not isinstance(it, str) for it in cells.values())
     header = roster.header or [""] * len(roster.lines[0].cells)
     uncomputed = len(without_value(filled)) if extension == "xlsx" else 0

@@ -100,9 +100,9 @@ def _joined_sections(tables: Sequence[list[Row]], students: Sequence[Student]) -
     return rows
 
 
-def read_mark_sheet(source: str | bytes, students: Sequence[Student]) -> MarkSheet:
+def read_mark_sheet(source: str | bytes, students: Sequence[Student], code_page: str = "") -> MarkSheet:
     """Read the marks from a text or a file. Raises Refused if it has none for these students."""
-    sheets = read_sheets(source)
+    sheets = read_sheets(source, code_page)
     rows = _joined_sections(tables_of(sheets), students)
     if all(len(row) <= 2 for row in rows):
         rows = list(map(_split_off_mark, rows))

@@ -109,11 +109,14 @@ class _Block(NamedTuple):
 
 
 def read_roster(
-    source: str | bytes, columns: Columns | None = None, include: Mapping[int, bool] | None = None
+    source: str | bytes,
+    columns: Columns | None = None,
+    include: Mapping[int, bool] | None = None,
+    code_page: str = "",
 ) -> Roster:
     """Read the students from a text or a file. The teacher's `columns` apply to all lists with the first
     one's header, and `include` overrules whether a line is a student. Raises Refused."""
-    sheets = read_sheets(source)
+    sheets = read_sheets(source, code_page)
     roster = roster_in(sheets, columns)
     for index, is_student in (include or {}).items():
         if index < len(roster.lines) and (line := roster.lines[index]).entry:

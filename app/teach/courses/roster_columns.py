@@ -13,16 +13,18 @@ from app.teach.courses.spreadsheets import Row
 from app.teach.courses.student_numbers import as_integer, digits_of
 
 HEADINGS = {
-    "name": r"(student|full|display)?name|students?|lastnamefirstname|(学生)?姓名|名字|学生|氏名"
+    "name": r"(student|full|display)?name|students?|lastnamefirstname|([学學]生)?姓名|名字|[学學]生|氏名"
+    r"|名前|이름|성명|фио|піб|студент"
     r"|nombrecompleto|nombreyapellidos?|apellidos?y?nombres?|nomcomplet|nom(et)?prenom|nomecompleto",
-    "given": r"(first|given|fore|middle)names?|vorname|nombres?|prenom|nome|voornaam|名",
+    "given": r"(first|given|fore|middle)names?|vorname|nombres?|prenom|nome|voornaam|名|имя|імя",
     "family": r"(last|family|sur)name|nachname|(primer|segundo)?apellidos?|nom(defamille)?|cognome|sobrenome"
-    r"|achternaam|姓氏?",
+    r"|achternaam|姓氏?|фамилия|прізвище",
     "number": r"(student|matri[ck]\w*|registration|sis(user)?|orgdefined)(id|no|nr|number|nummer)|sid"
-    r"|id(number|nummer)|numero(de?)?(id|identification|etudiant)?|matric[uo]la|学生?编?号|学生id|学籍番号",
-    "id": r"id|(user|net)id|number",
+    r"|id(number|nummer)|numero(de?)?(id|identification|etudiant)?|matric[uo]la|学生?编?号|学生id"
+    r"|學生?編?號|学[籍生]番号|학번|номер(студента|зачетки|зачетноикнижки)",
+    "id": r"id|(user|net)id|number|номер",
     "email": r"e?mail(add?ress?e?)?|(direccionde)?correo(electronico)?|(adressede)?courriel"
-    r"|(电子)?邮[箱件](地址)?",
+    r"|(电子)?邮[箱件](地址)?|電子?郵件?|(電子)?信箱|メール\w*|이메일|(эл\w*)?почта",
     "login": r"(sis)?login(id)?|username|anmeldename|nombredeusuario|用户名",
 }
 """`id` is often a database's own, so it counts only where `number` has no values."""
@@ -53,7 +55,9 @@ def cell_at(row: Row, index: int | None) -> str:
 
 
 def heading_key(heading: str) -> str:
-    return re.sub(r"\(.*?\)|[\W_]", "", unicodedata.normalize("NFKD", heading).casefold().replace("#", "no"))
+    """Return a heading's letters in lower case, without accents and remarks."""
+    apart = unicodedata.normalize("NFKD", heading).casefold().replace("#", "no")
+    return unicodedata.normalize("NFC", re.sub(r"\(.*?\)|[\W_]", "", apart))
 
 
 def kind_of(heading: str) -> str:

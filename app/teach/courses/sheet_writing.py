@@ -20,17 +20,17 @@ SHEET_NAME = re.compile(r"[^][:*?/\\']{1,31}")
 
 
 def with_cells(
-    data: bytes, sheets: Sequence[Sheet], cells: Cells, names: Collection[Place]
+    data: bytes, sheets: Sequence[Sheet], cells: Cells, names: Collection[Place], code_page: str
 ) -> tuple[bytes, str]:
     """Return the changed file and its extension. Formats that we can't write become XLSX. `names` are the
     cells that identify the students."""
     if is_xlsx(data):
         return _changed_xlsx(data, cells, names), "xlsx"
-    if data.startswith((ZIP, XLS)) or re.match(r"\ufeff?\s*<", text := decode(data)):
+    if data.startswith((ZIP, XLS)) or re.match(r"\ufeff?\s*<", text := decode(data, code_page)):
         titles = (it.name if SHEET_NAME.fullmatch(it.name) else f"#{n}" for n, it in enumerate(sheets, 1))
         tables = (_changed(it, cells) for it in sheets)
         return workbook({name: _rectangular(it) for name, it in zip(titles, tables, strict=True)}), "xlsx"
-    return _changed_text(data, text.lstrip("\ufeff"), sheets[0], cells), "csv"
+    return _changed_text(text.lstrip("\ufeff"), sheets[0], cells, detect_encoding(data, code_page)), "csv"
 
 
 def _changed_xlsx(data: bytes, cells: Cells, names: Collection[Place]) -> bytes:
@@ -60,7 +60,7 @@ def _rectangular(rows: Table) -> Table:
     return [row + [""] * (width - len(row)) for row in rows]
 
 
-def _changed_text(data: bytes, text: str, sheet: Sheet, cells: Cells) -> bytes:
+def _changed_text(text: str, sheet: Sheet, cells: Cells, encoding: str | None) -> bytes:
     if sheet.separator == ";":  # that of the languages whose numbers have a comma
         cells = {at: str(it).replace(".", ",") if isinstance(it, float) else it for at, it in cells.items()}
     out, rows = io.StringIO(), _changed(sheet, cells)
@@ -68,6 +68,6 @@ def _changed_text(data: bytes, text: str, sheet: Sheet, cells: Cells) -> bytes:
     lines = (row if any(it != "" for it in row) else [] for row in _rectangular(rows))
     csv.writer(out, delimiter=sheet.separator or ",").writerows(lines)
     try:
-        return out.getvalue().encode(detect_encoding(data) or "utf-8")
+        return out.getvalue().encode(encoding or "utf-8")
     except UnicodeError:  # such as a Chinese heading in a Western file
         return out.getvalue().encode("utf-8-sig")

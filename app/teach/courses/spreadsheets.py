@@ -54,12 +54,12 @@ class Sheet(msgspec.Struct, frozen=True):
     """The formulas whose values the file lacks, by their row from 1 and their column from 0."""
 
 
-def read_sheets(source: str | bytes) -> list[Sheet]:
+def read_sheets(source: str | bytes, code_page: str = "") -> list[Sheet]:
     """Return the sheets with their cells as they are written. Raises Refused."""
     if isinstance(source, bytes) and source.startswith((ZIP, XLS)):
         sheets = _read_workbook(source)
     else:
-        text = source if isinstance(source, str) else decode(source)
+        text = source if isinstance(source, str) else decode(source, code_page)
         text = text.lstrip("\ufeff").replace("\0", "")
         sheets = _read_markup(text) if re.match(r"\s*<", text) else [_read_text(text)]
     if sum(not _is_blank(row) for sheet in sheets for row in sheet.rows) > MAX_ROWS:
@@ -86,10 +86,10 @@ def plain(cell: str) -> str:
     return cell and GUARD.sub(r"\1", " ".join(cell.replace("\ufeff", "").split()))
 
 
-def decode(data: bytes) -> str:
+def decode(data: bytes, code_page: str) -> str:
     """Return a file's text. Raises Refused."""
     try:
-        return decode_text(data, "roster")
+        return decode_text(data, "roster", code_page)
     except Refused:
         raise Refused("roster-file") from None
 

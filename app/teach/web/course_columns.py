@@ -6,6 +6,7 @@ from fastapi import APIRouter, Depends, Request, Response
 from pydantic import Base64Bytes, Field
 
 from app.jobs.queue import compute
+from app.rendering.language import code_page
 from app.sim.errors import Refused
 from app.storage.database import Database, keep
 from app.teach.courses.course import Course, new_id, read_title
@@ -92,4 +93,5 @@ async def read_marks(upload: MarksUpload, request: Request, db: ADatabase, cours
     """For the teacher: finds students and their marks in a sheet, and stores nothing. The answer is
     `{columns: [{heading, marks}…], unmatched, unmatched_count}`."""
     students = await students_of(db, course.id)
-    return private_json(await compute(request, read_mark_sheet, upload.data or upload.text, students))
+    source = upload.data or upload.text
+    return private_json(await compute(request, read_mark_sheet, source, students, code_page(request)))

@@ -14,7 +14,7 @@ from app.learn.lessons.shelf import Shelf
 from app.learn.practice.registry import KINDS
 from app.learn.practice.text import say
 from app.learn.web.shelf import AShelf
-from app.rendering.language import language
+from app.rendering.language import code_page, language
 from app.sim.errors import Refused
 from app.storage.database import Database
 from app.teach.classes.csv_text import csv_text
@@ -169,7 +169,9 @@ async def marks_for_platform(
     if not (column := next((it for it in columns if it.id == asked.column), None)):
         raise Refused("unknown-column")
     return private_json(
-        await compute(request, filled_sheet, asked.data, records.students, column, asked.into)
+        await compute(
+            request, filled_sheet, asked.data, records.students, column, asked.into, code_page(request)
+        )
     )
 
 

@@ -7,7 +7,7 @@ from fastapi import APIRouter, Depends, Request, Response
 from pydantic import Base64Bytes, Field
 
 from app.jobs.queue import compute
-from app.rendering.language import language
+from app.rendering.language import code_page, language
 from app.sim.errors import Refused
 from app.storage.database import keep
 from app.teach.classes.csv_text import csv_text
@@ -97,7 +97,8 @@ async def import_roster(upload: RosterUpload, request: Request, db: ADatabase, c
     all rows of the file, each with its `entry` or the `reason` why it is no student, and the `status`
     that the reason rests on."""
     columns = Columns(**upload.columns.model_dump()) if upload.columns else None
-    roster = await compute(request, read_roster, upload.data or upload.text, columns, upload.include)
+    source = upload.data or upload.text
+    roster = await compute(request, read_roster, source, columns, upload.include, code_page(request))
     known = await students.students_of(db, course.id)
     changes = await asyncio.to_thread(changes_by, roster.entries, known, roster.set_aside)
     students.check_room_for(len(known) + sum(before is None for before, _ in changes))
