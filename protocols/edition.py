@@ -118,5 +118,9 @@ or call of TCC is repeated while other transactions go on."""
 FORMER_REPLICAS_HAND_OFF = 13
 """The quorum store's laws let a replica hand off its copy once a smaller N has made it a stand-in."""
 
-LATEST = 13
+SHELL_FOLLOWS_SESSION = 14
+"""A ZooKeeper client's shell is closed only while the client has no session that it wants to keep. Lines wait
+until a session has been closed, and a client that loses its connection meanwhile does not reconnect."""
+
+LATEST = 14
 """New runs are made with this one. It is not released yet, so further corrections can join it."""

@@ -86,3 +86,4 @@ FROZEN["live-2"] = FROZEN["live-1"] | {
     "options": FROZEN["live-1"]["options"] | {"client": {"patient": ["c*"]}}
 }
 FROZEN["live-3"] = FROZEN["live-2"] | {"edition": 13}
+FROZEN["live-4"] = FROZEN["live-3"] | {"edition": 14}

@@ -262,8 +262,15 @@ class Session(Actor[ClientState, ClientOptions]):
             s.logins = ()
         self.answered(s, asked, m.error or self.own_error(s, asked.operation, out), m.result, out)
         if isinstance(asked.operation, CloseSession):
-            self.forget_logins(s)
-            self.forget_session(s, out)
+            self.finish_closing(s, out)
+
+    def is_closing(self, s: ClientState) -> bool:
+        """Return whether the client has asked to end its session, and waits for the answer."""
+        return any(isinstance(asked.operation, CloseSession) for asked in (*s.requests, *s.unsent))
+
+    def finish_closing(self, s: ClientState, out: Effects) -> None:
+        self.forget_logins(s)
+        self.forget_session(s, out)
 
     def forget_logins(self, s: ClientState) -> None:
         """Forget who this client is: after closing its session, it must prove that again."""
@@ -300,9 +307,13 @@ class Session(Actor[ClientState, ClientOptions]):
         self.connection_lost(s, out)
 
     def connection_lost(self, s: ClientState, out: Effects) -> None:
-        """Connect to the next server, after a little while."""
+        """Connect to the next server, after a little while. A client that is closing its session gives up
+        instead, and leaves the session to expire."""
         if s.outside:
             self.be_closed(s, out)
+            return
+        if self.is_closing(s):
+            self.finish_closing(s, out)
             return
         lost = self.give_up_connection(s, out)
         s.phase = "waiting"

@@ -7,7 +7,14 @@ from typing import Any, cast
 
 from msgspec.structs import replace
 
-from protocols.edition import CORRECTED_ZOOKEEPER, IDENTITIES_END, NAMENODE_STATE_WATCHED, NO_CLIENT_ADDRESSES
+from protocols.actor import Effects
+from protocols.edition import (
+    CORRECTED_ZOOKEEPER,
+    IDENTITIES_END,
+    NAMENODE_STATE_WATCHED,
+    NO_CLIENT_ADDRESSES,
+    SHELL_FOLLOWS_SESSION,
+)
 from protocols.zookeeper.actor import ZooKeeper
 from protocols.zookeeper.client import Session
 from protocols.zookeeper.client_state import ClientState, Task
@@ -64,6 +71,20 @@ class KeepsLogins(Session):
 
 
 # --- the shell ----------------------------------------------------------------------------------------------
+
+
+class ShellIgnoresSession(ZooKeeperClient):
+    """Only its own `connect` opens a closed shell, and nothing waits for a session to be closed."""
+
+    def is_closing(self, s: ClientState) -> bool:
+        return False
+
+    def reopen_shell(self, s: ClientState, out: Effects) -> None:
+        return
+
+    def finish_closing(self, s: ClientState, out: Effects) -> None:
+        self.forget_logins(s)
+        self.forget_session(s, out)
 
 
 class FirstShell(ZooKeeperClient):
@@ -135,4 +156,5 @@ BEFORE = {
     NamesClientAddresses: NO_CLIENT_ADDRESSES,
     KeepsLogins: IDENTITIES_END,
     OverlooksRestart: NAMENODE_STATE_WATCHED,
+    ShellIgnoresSession: SHELL_FOLLOWS_SESSION,
 }

@@ -139,7 +139,7 @@ class ZooKeeperClient(Session):
     def next_line(self, s: ClientState, out: Effects) -> None:
         """Run the next line, when the one before is through and there is a session, or none is wanted.
         Nothing that this calls may call it again: any number of queued lines may finish at once."""
-        while s.lines and not s.typing:
+        while s.lines and not s.typing and not self.is_closing(s):
             if s.session == 0 and not s.shell.closed:
                 if s.phase == "closed":
                     self.connect(s, out)
@@ -155,7 +155,7 @@ class ZooKeeperClient(Session):
 
     def on_patience_timeout(self, s: ClientState, out: Effects) -> None:
         """Fail the lines that wait for a connection."""
-        while s.phase != "connected":
+        while s.phase != "connected" and not self.is_closing(s):
             if s.lines and not s.typing:
                 self.start_line(s, out)
             elif s.typing and (asked := next((it for it in s.unsent if it.task == s.typing), None)):
@@ -163,7 +163,7 @@ class ZooKeeperClient(Session):
                 self.answered(s, asked, int(Code.CONNECTION_LOSS), None, out)
             else:
                 return
-        if s.typing:  # the connection may yet be lost
+        if s.typing or self.is_closing(s):  # the connection may yet be lost
             out.set_timer("patience", Span(PATIENCE_US))
 
     def line_over(self, s: ClientState, progress: Progress, out: Effects) -> None:
@@ -177,6 +177,7 @@ class ZooKeeperClient(Session):
                 s.shell = replace(s.shell, closed=was_closed)
             else:
                 self.obey(s, action, out)
+            self.reopen_shell(s, out)  # a program may have begun a session while the line ran
 
     def obey(self, s: ClientState, action: Action | None, out: Effects) -> None:
         """Carry out what a line of the shell wants of the client itself."""
@@ -187,6 +188,29 @@ class ZooKeeperClient(Session):
             self.issue(s, CloseSession(), 0, out)
         elif isinstance(action, ForgetWatches) and not self.remove_watches(s, action.path, action.kind, out):
             self.print(s, 0, error_text(Code.NO_WATCHER, action.path), out)
+
+    def close_shell(self, s: ClientState, state: str, out: Effects) -> None:
+        """Note in a shell that has been used that the session is over: `Closed` or `Expired`."""
+        if s.shell.count and not s.shell.closed:
+            if s.shell.print_watches:
+                for text in state_lines(state):
+                    self.print(s, 0, text, out)
+            s.shell = replace(s.shell, closed=True)
+
+    def reopen_shell(self, s: ClientState, out: Effects) -> None:
+        """Let a closed shell use the new session that a request or a program has begun."""
+        if s.shell.closed and s.phase != "closed" and not self.is_closing(s):
+            self.print(s, 0, f"Connecting to {s.server} with a new session", out)
+            s.shell = replace(s.shell, closed=False)
+
+    def connect(self, s: ClientState, out: Effects) -> None:
+        super().connect(s, out)
+        self.reopen_shell(s, out)
+
+    def finish_closing(self, s: ClientState, out: Effects) -> None:
+        self.close_shell(s, "Closed", out)
+        super().finish_closing(s, out)
+        self.next_line(s, out)
 
     # --- a task begins, goes on, ends ---------------------------------------------------------------------
 
@@ -297,11 +321,7 @@ class ZooKeeperClient(Session):
 
     def session_over(self, s: ClientState, out: Effects) -> None:
         s.queue = ()
-        if s.shell.count and not s.shell.closed:
-            if s.shell.print_watches:
-                for text in state_lines("Expired"):
-                    self.print(s, 0, text, out)
-            s.shell = replace(s.shell, closed=True)
+        self.close_shell(s, "Expired", out)
         self.give_all(s, Expired(), out)
 
     # --- sleep --------------------------------------------------------------------------------------------

@@ -18,7 +18,12 @@ from app.web.experiment_links import SharedAction, read_experiment
 from tests.released.stored import HERE
 
 SAMPLES = json.loads((HERE / "experiment-links.json").read_text(encoding="utf-8"))
-DIGESTS = {"live-1": "5655163c3958e8d4", "live-2": "44d9ad7abc6c15f4", "live-3": "0ee1e0e48f859bcb"}
+DIGESTS = {
+    "live-1": "5655163c3958e8d4",
+    "live-2": "44d9ad7abc6c15f4",
+    "live-3": "0ee1e0e48f859bcb",
+    "live-4": "675bbcc71161791f",
+}
 
 
 def as_in_browser(action: SharedAction) -> dict:

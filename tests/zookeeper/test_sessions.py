@@ -1,6 +1,7 @@
 """Sessions: the documentation's "ZooKeeper Sessions", and what version 3.8 does."""
 
 import base64
+import json
 
 import pytest
 
@@ -118,6 +119,46 @@ def test_a_session_that_is_over_does_not_go_on() -> None:
     assert ensemble.why("c1", "session-expired")
     assert (ensemble.c1.session, ensemble.c1.phase) == (0, "closed")
     assert ensemble.zk("c1", "ls /") == ["Not connected"]
+
+
+ENDINGS = {
+    "quit": ["tell c1 zk quit"],
+    "close": ["tell c1 zk close"],
+    "order": ["tell c1 close"],
+    "expiry": ["pause c1", "resume c1"],
+}
+ANYONE = [{"perms": 31, "scheme": "world", "id": "anyone"}]
+EPHEMERAL = json.dumps({"op": "create", "path": "/e", "data": "", "acl": ANYONE, "flags": 1})
+BEGINNINGS = {"request": f"ask '{EPHEMERAL}'", "recipe": "run unique-id /ids 1", "order": "connect n2"}
+
+
+@pytest.mark.parametrize("beginning", BEGINNINGS)
+@pytest.mark.parametrize("ending", ENDINGS)
+def test_the_shell_uses_a_session_that_something_else_has_begun(ending: str, beginning: str) -> None:
+    ensemble = Ensemble(clients=1)
+    ensemble.zk("c1", "ls /")
+    for command in ENDINGS[ending]:
+        ensemble.do(command, ms=1000)
+    assert (ensemble.c1.phase, ensemble.c1.shell.closed) == ("closed", True)
+    assert ("state:Expired" if ending == "expiry" else "state:Closed") in ensemble.output("c1")[-1]
+    ensemble.do(f"tell c1 {BEGINNINGS[beginning]}", ms=1000)
+    assert (ensemble.c1.phase, ensemble.c1.shell.closed) == ("connected", False)
+    assert ensemble.zk("c1", "getEphemerals") == ["[/e]" if beginning == "request" else "[]"]
+
+
+def test_lines_after_close_wait_until_the_session_is_closed() -> None:
+    ensemble = Ensemble(clients=1)
+    said = ensemble.zk("c1", "create -e /a", "close", "connect", "create -e /b", "getEphemerals", ms=1000)
+    assert said[-3:] == ["Connecting to n1", "Created /b", "[/b]"]
+    assert "/a" not in ensemble.n3.tree
+
+
+def test_a_session_whose_close_is_lost_does_not_go_on_behind_a_closed_shell() -> None:
+    ensemble = Ensemble(clients=1)
+    ensemble.zk("c1", "create -e /a")
+    ensemble.do("cut c1 -- n1").zk("c1", "quit", ms=2000)
+    assert (ensemble.c1.phase, ensemble.c1.session, ensemble.c1.shell.closed) == ("closed", 0, True)
+    assert "/a" not in ensemble.n3.tree
 
 
 def test_a_wrong_password_is_as_good_as_no_session() -> None:
