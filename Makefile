@@ -28,15 +28,23 @@ unexport PYTHONDONTWRITEBYTECODE
 setup: $(VENV)/.stamp-run
 setup-dev: $(VENV)/.stamp-dev
 
-$(BIN)/python:
+# The environment is made anew if its Python is too old or gone, if it has no pip (uv makes none), or if it was
+# made for a checkout in another folder.
+USABLE := import sys, pip; sys.exit(sys.version_info < (3, 15))
+ifneq ($(shell $(BIN)/python -c '$(USABLE)' 2>/dev/null && \
+               { [ ! -e $(BIN)/quorumscope ] || grep -qF "$$(cd $(VENV) && pwd -P)/" $(BIN)/quorumscope; } && echo yes),yes)
+.PHONY: $(VENV)/pyvenv.cfg
+endif
+
+$(VENV)/pyvenv.cfg:
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 15))' 2>/dev/null || { \
 	  echo "Quorumscope needs Python 3.15 or newer, and '$(PYTHON)' is not: name one with 'make PYTHON=/path/to/python3'." >&2; exit 1; }
-	@$(PYTHON) -m venv --without-pip $(VENV) && { $(FIRST_PIP) 2>/dev/null || $(BIN)/python -m ensurepip >/dev/null; } || { \
+	@$(PYTHON) -m venv --clear --without-pip $(VENV) && { $(FIRST_PIP) 2>/dev/null || $(BIN)/python -m ensurepip >/dev/null; } || { \
 	  echo "Python could not make the virtual environment $(VENV); on Debian and Ubuntu 'apt install python3-venv' helps." >&2; \
 	  rm -rf $(VENV); exit 1; }
 
 # Exactly the locked packages, each checked against its hash; then this checkout.
-$(VENV)/.stamp-run: requirements.lock requirements-build.lock pyproject.toml app/__init__.py | $(BIN)/python
+$(VENV)/.stamp-run: requirements.lock requirements-build.lock pyproject.toml app/__init__.py $(VENV)/pyvenv.cfg
 	@echo "Setting up in $(VENV) …"
 	@$(PIP) $(LOCKED) requirements-build.lock
 	@$(PIP) $(LOCKED) requirements.lock
