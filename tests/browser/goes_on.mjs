@@ -26,7 +26,9 @@ from pathlib import Path
 was = [name in sys.modules for name in ("quorumscope", "sched")]
 import quorumscope, sched
 from app.operate.configs.written import read_written
+from app.sim.files import parse_toml
 json.dumps({
+    "toml 1.1": parse_toml('t = { a = "x", }'),
     "room": sum(len(some) for some in [bytes(1000) for _ in range(100_000)]),
     "there": was,
     "xml": read_written("<!DOCTYPE a [<!ENTITY b 'c'>]><configuration><a>&b;</a></configuration>")[0].value,

@@ -147,6 +147,7 @@ def test_the_program_goes_on_from_its_snapshot_has_room_for_more_and_finds_what_
     done = subprocess.run([str(node()), GOES_ON, STATIC, *given], capture_output=True, text=True)
     assert done.stdout, done.stderr[-2000:]
     assert json.loads(done.stdout) == {
+        "toml 1.1": {"t": {"a": "x"}},
         "room": 100_000_000,
         "there": [False, False],
         "xml": "c",
