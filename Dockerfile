@@ -20,7 +20,7 @@ COPY docs docs
 RUN /build/bin/pip wheel --quiet --no-deps --no-build-isolation --wheel-dir /wheels . \
  && python -m pip --python /opt/quorumscope/bin/python install --quiet --no-deps --prefix /program /wheels/*.whl \
  && python -m compileall -q /program/lib \
- && rm -r /program/lib/python3.15/site-packages/app/_resources/static/vendor
+ && rm -r /program/lib/python3.15/site-packages/quorumscope/static/vendor
 
 FROM python:3.15-slim
 # The font is for the words in pictures, English and Chinese: 5 MB.
@@ -32,7 +32,7 @@ RUN apt-get update -qq \
  && install --directory --owner=quorumscope --mode=700 /data
 # An upgrade fetches the last of these layers alone, unless a package or a file in static/vendor has changed.
 COPY --from=packages /opt/quorumscope /opt/quorumscope
-COPY static/vendor /opt/quorumscope/lib/python3.15/site-packages/app/_resources/static/vendor
+COPY static/vendor /opt/quorumscope/lib/python3.15/site-packages/quorumscope/static/vendor
 COPY --from=program /program /opt/quorumscope
 ENV PATH=/opt/quorumscope/bin:$PATH \
     PYTHONUNBUFFERED=1 \

@@ -91,10 +91,13 @@ def main(argv: Sequence[str] | None = None) -> int:
 
 # -- where the program is ------------------------------------------------------------------------------------
 
-_HOME = Path(__file__).resolve().parent
+_INSTALLED = Path(__file__).resolve().with_name("quorumscope")
+_HOME = _INSTALLED if (_INSTALLED / "app").is_dir() else _INSTALLED.parent
+"""The folder of the program: the checkout, or the folder `quorumscope` that a wheel installs."""
 _PACKAGES = ("app", "protocols")
-"""What the program consists of, beside this file. A project that imports this module may have an `app` of its
-own, as many have: then both are loaded, and ours is called `quorumscope.app`."""
+"""What the program consists of. Many projects have an `app` of their own, so a wheel does not install these
+names. Where they do not mean our packages, these are called `quorumscope.app` and `quorumscope.protocols`."""
+__path__ = [str(_HOME)]
 
 
 def _inside(module: str) -> str:
@@ -104,12 +107,8 @@ def _inside(module: str) -> str:
 
 @cache
 def _renamed() -> tuple[str, ...]:
-    """Return those of our packages whose names mean something else here. `app` needs our `protocols`."""
-    taken = _PACKAGES if not _is_ours("protocols") else () if _is_ours("app") else ("app",)
-    if taken:
-        sys.modules["quorumscope"].__path__ = [str(_HOME)]
-        sys.meta_path.insert(0, _Finder())
-    return taken
+    """Return those of our packages that cannot be imported by their own names. `app` needs `protocols`."""
+    return _PACKAGES if not _is_ours("protocols") else () if _is_ours("app") else ("app",)
 
 
 def _is_ours(package: str) -> bool:
@@ -147,8 +146,14 @@ def _import(
     fromlist: Sequence[str] = (),
     level: int = 0,
 ) -> ModuleType:
-    return builtins.__import__(name if level else _inside(name), globals, locals, fromlist, level)
+    if level:
+        return builtins.__import__(name, globals, locals, fromlist, level)
+    module = builtins.__import__(_inside(name), globals, locals, fromlist)
+    # `import app.sim` binds the first part of the name, which must not become `quorumscope`.
+    return module if fromlist else sys.modules[_inside(name.partition(".")[0])]
 
+
+sys.meta_path.insert(0, _Finder())
 
 if __name__ == "__main__":
     sys.exit(main())

@@ -1,19 +1,13 @@
-"""Where the files that the program serves lie: beside the package in a checkout, inside it in a wheel."""
+"""Where the files that the program serves lie: beside this package, in a checkout and in a wheel."""
 
 from pathlib import Path
 
-_PACKAGE = Path(__file__).resolve().parent
+_HOME = Path(__file__).resolve().parent.parent
 
-
-def _find(name: str) -> Path:
-    installed = _PACKAGE / "_resources" / name
-    return installed if installed.is_dir() else _PACKAGE.parent / name
-
-
-STATIC = _find("static")
-TEMPLATES = _find("templates")
-SCENARIOS = _find("scenarios")
-DOCS = _find("docs")
+STATIC = _HOME / "static"
+TEMPLATES = _HOME / "templates"
+SCENARIOS = _HOME / "scenarios"
+DOCS = _HOME / "docs"
 """Installed, those alone that people are given."""
-SITE_LESSONS = _PACKAGE.parent / "lessons"
+SITE_LESSONS = _HOME / "lessons"
 """In the program that a site's pages run: the lessons of the site's owner."""

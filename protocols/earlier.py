@@ -57,7 +57,7 @@ def _overrides_of(kind: type, edition: int) -> list[type]:
 def _table(kind: type, name: str) -> Mapping[Any, Any]:
     """Return a table of the `editions.py` beside a class. It is empty if there is no such file."""
     folder = kind.__module__.rpartition(".")[0]
-    if folder.partition(".")[0] != __package__:
+    if not f"{folder}.".startswith(f"{__package__}."):
         return {}
     try:
         return getattr(import_module(f"{folder}.editions"), name, {})

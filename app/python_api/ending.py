@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from inspect import isfunction
 
+import protocols
 from app.custom_protocols.sharing import first_snapshot
 from app.sim.endless import Endless, EndlessSearch, ending_endless, watch_file
 from protocols.protocol import Protocol
@@ -35,5 +36,5 @@ def ending_own(services: Iterable[str]) -> Iterator[None]:
 def _files_of(protocol: Protocol) -> set[str]:
     """Return the files of a protocol's actor and laws. In a notebook each cell is one."""
     kinds = {kind for given in (protocol.actor, *protocol.laws) for kind in given.__mro__}
-    own = (kind for kind in kinds if kind.__module__.partition(".")[0] != "protocols")
+    own = (kind for kind in kinds if not kind.__module__.startswith(f"{protocols.__name__}."))
     return {f.__code__.co_filename for kind in own for f in vars(kind).values() if isfunction(f)}

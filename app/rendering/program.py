@@ -11,14 +11,15 @@ from pathlib import Path
 from zipfile import ZipFile, ZipInfo
 
 import protocols
+import quorumscope
 from app.jobs.threads import OneAtATime
 from app.resources import SCENARIOS, SITE_LESSONS, STATIC
 from app.sim.encoding import decode_text
 
 APP = Path(__file__).parent.parent
 KINDS = (".py", ".toml", ".sql", ".json")
-ELSEWHERE = ("site/folder.py", "site/metadata.py", "site/publishing.py", "site/cli.py", "_resources/")
-"""What writes a site, and copies of what lies beside the program."""
+ELSEWHERE = ("site/folder.py", "site/metadata.py", "site/publishing.py", "site/cli.py")
+"""What writes a site."""
 USUAL = 6
 """How hard it is compressed: more saves nothing."""
 QUICK = 1
@@ -79,7 +80,7 @@ def _program_files() -> Iterator[tuple[str, bytes]]:
     yield from _files_in("scenarios", SCENARIOS)
     yield from _files_in("static/i18n", STATIC / "i18n")
     yield from ((f"static/js/lenses/{file.name}", b"") for file in (STATIC / "js" / "lenses").glob("*.js"))
-    yield "quorumscope.py", (APP.parent / "quorumscope.py").read_bytes()
+    yield "quorumscope.py", Path(quorumscope.__file__).read_bytes()
     yield "rpds.py", (APP / "site" / "persistent.py").read_bytes()
     yield "chardet.py", (APP / "site" / "fetched_chardet.py").read_bytes()
 

@@ -24,6 +24,8 @@ from protocols.actor import Actor, Part
 from protocols.law import Judges, Latest, Law, Table
 from protocols.registry import PROTOCOLS, until_replaced
 
+SHIPPED = Actor.__module__.removesuffix("actor")
+"""What the names of the protocols' modules begin with: `protocols.` or `quorumscope.protocols.`."""
 MARK = ("app.sim.records", "kind")
 """What stands before each kind in the bytes, wherever that function lives now."""
 MEMBER = ("builtins", "getattr")
@@ -174,7 +176,7 @@ def kinds(protocols: tuple[str, ...]) -> dict[str, type]:
 
 def every_kind(protocols: tuple[str, ...]) -> Iterator[type]:
     outside = {PROTOCOLS[name].actor.__module__ for name in protocols}
-    for module in sorted(name for name in sys.modules if name.startswith("protocols.") or name in outside):
+    for module in sorted(name for name in sys.modules if name.startswith(SHIPPED) or name in outside):
         for value in list(vars(sys.modules[module]).values()):
             if isinstance(value, type) and value.__module__ == module and not issubclass(value, _NEVER):
                 yield value
@@ -190,9 +192,9 @@ def name_of(value: type) -> str:
 @cache
 def home_of(module: str) -> str:
     """Return the name of the folder that a module lies in, or of the module itself if it lies in none."""
-    if not module.startswith("protocols."):
+    if not module.startswith(SHIPPED):
         return module.replace(".", "-")
-    parts = module.split(".")[1:]
+    parts = module.removeprefix(SHIPPED).split(".")
     return "-".join(parts[:1] if len(parts) == 1 else parts[:-1])
 
 

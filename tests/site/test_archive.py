@@ -4,4 +4,4 @@ from app.rendering.program import APP, ELSEWHERE
 
 
 def test_what_is_left_out_has_not_been_renamed() -> None:
-    assert [name for name in ELSEWHERE if not name.endswith("/") and not (APP / name).is_file()] == []
+    assert [name for name in ELSEWHERE if not (APP / name).is_file()] == []
