@@ -7,8 +7,10 @@ from dataclasses import dataclass
 from typing import Annotated, Any, Literal
 
 from msgspec import Meta, to_builtins
+from msgspec.structs import replace
 
 from app.learn.tasks.attempt import Attempt
+from app.learn.tasks.choices import Choices
 from app.learn.tasks.free_answers import as_number, as_text, comparison_key
 from app.learn.tasks.task import Graded, Submission, Task, read
 from app.sim.errors import Refused
@@ -38,8 +40,9 @@ class OwnQuestion(Submission, frozen=True, omit_defaults=True):
             raise Refused("class-answer", value=value[:60])
         return parsed
 
-    def is_right(self, value: str) -> bool:
-        return not self.truth or comparison_key(value) == comparison_key(self.parse(self.truth))
+    @property
+    def key_index(self) -> int | None:
+        return int(self.parse(self.truth)) if self.choices and self.truth else None
 
 
 def read_question(value: Any) -> OwnQuestion:
@@ -54,30 +57,47 @@ def read_question(value: Any) -> OwnQuestion:
 
 
 class Answer(Submission, frozen=True):
-    value: Value
+    value: Value = ""
+    """Of choices, the index in their present order."""
+    choice: Value = ""
+    """Or one of the posed `choice_ids`, which still means that choice after an edit."""
 
 
 @dataclass(frozen=True, init=False)
 class QuestionTask(Task):
     question: OwnQuestion
+    choices: Choices
     is_over: bool
     """Whether everybody's deadline has passed."""
 
-    def __init__(self, id: str, question: OwnQuestion | Mapping[str, Any], is_over: bool = False) -> None:
+    def __init__(
+        self,
+        id: str,
+        question: OwnQuestion | Mapping[str, Any],
+        choices: Choices | None = None,
+        is_over: bool = False,
+    ) -> None:
         """`id` is the task's, with or without `question:`. Raises Refused if the question is malformed."""
         checked = read_question(to_builtins(question))
         title = dict.fromkeys(LANGS, as_text(checked.text))
         super().__init__(f"question:{id.removeprefix('question:')}", title, "", "")
         object.__setattr__(self, "question", checked)
+        object.__setattr__(self, "choices", choices or Choices.first(checked.choices))
         object.__setattr__(self, "is_over", is_over)
 
     def is_closed(self, earlier: Sequence[Attempt]) -> bool:
         return bool(earlier)
 
     def pose(self, earlier: Sequence[Attempt], secret: int, person: str) -> dict[str, Any]:
-        """Return `{ask, text, choices}`, and the `feedback` once it is answered or its key is shown."""
+        """Return `{ask, text, choices, choice_ids}`, and the `feedback` once it is answered or its key is
+        shown."""
         question = self.question
-        posed = {"ask": question.ask, "text": question.text, "choices": list(question.choices)}
+        posed: dict[str, Any] = {
+            "ask": question.ask,
+            "text": question.text,
+            "choices": list(question.choices),
+        }
+        posed |= {"choice_ids": self.choices.ids} if question.choices else {}
         if earlier:
             return posed | {"feedback": self._feedback(_counted(earlier))}
         if question.hide_key and self.is_over:
@@ -88,16 +108,43 @@ class QuestionTask(Task):
         self, earlier: Sequence[Attempt], secret: int, person: str, submission: dict[str, Any], at: int
     ) -> Graded:
         """Grade an answer. The feedback is `{value, right, truth, explanation}`, of the one that counts. A
-        key that waits for the deadline is empty, and `hidden`."""
-        value = self.question.parse(read(submission, Answer).value)
-        right = self.question.is_right(value)
-        attempt = (
-            _counted(earlier) if earlier else Attempt(self.id, at, right, right, response={"value": [value]})
+        key that waits for the deadline is empty, and `hidden`. `removed` has the words of a choice that is no
+        longer offered."""
+        answer = read(submission, Answer)
+        if earlier:
+            return _counted(earlier), self._feedback(_counted(earlier))
+        attempt = self.graded(
+            Attempt(self.id, at, False, False, response={"value": [self._value_of(answer)]})
         )
         return attempt, self._feedback(attempt)
 
+    def graded(self, attempt: Attempt) -> Attempt:
+        """Return an attempt with the grade that the present key gives it."""
+        (value,), truth = attempt.response["value"], self.question.truth
+        right = not truth or comparison_key(value) == comparison_key(self._value_of(Answer(truth)))
+        return replace(attempt, right=right, completes=right and not attempt.superseded)
+
+    def exported(self, attempt: Attempt) -> Attempt:
+        """Return an attempt with its choice's present index as `value`, and that choice's `words`."""
+        if not self.question.choices:
+            return attempt
+        index, words = self.choices.place_of(attempt.response["value"][0])
+        return replace(attempt, response={"value": [str(index)], "words": [words]})
+
+    def _value_of(self, answer: Answer) -> str:
+        """Return an answer as it is stored: a choice's id, a number or a text. Raises Refused."""
+        if not answer.choice:
+            value = self.question.parse(answer.value)
+            return self.choices.ids[int(value)] if self.question.choices else value
+        if answer.choice not in self.choices.ids:
+            raise Refused("assign-stale")
+        return answer.choice
+
     def _feedback(self, attempt: Attempt) -> dict[str, Any]:
-        return {"value": attempt.response["value"][0], "right": attempt.right} | self._key()
+        response = self.exported(attempt).response
+        is_removed = self.question.choices and attempt.response["value"][0] not in self.choices.ids
+        removed = {"removed": response["words"][0]} if is_removed else {}
+        return {"value": response["value"][0], "right": attempt.right} | removed | self._key()
 
     def _key(self) -> dict[str, Any]:
         question = self.question

@@ -9,6 +9,7 @@ from typing import Any
 import msgspec
 
 from app.learn.tasks.attempt import Attempt
+from app.learn.tasks.choices import Choices
 from app.learn.tasks.question import OwnQuestion, QuestionTask
 from app.learn.tasks.registry import task_named
 from app.learn.tasks.task import Graded, Task
@@ -42,10 +43,20 @@ class Item(msgspec.Struct, frozen=True, omit_defaults=True):
     question: OwnQuestion | None = None
     by_browser: bool = False
     """Whether only a browser can grade it."""
+    choices: Choices | None = None
+    """The ids of the question's choices, once an edit has made them differ from its indexes."""
+
+    def own_task(self, is_over: bool = False) -> QuestionTask | None:
+        return self.question and QuestionTask(self.id, self.question, self.choices, is_over)
+
+    def describe(self, lessons: Path | None) -> dict[str, Any]:
+        if own := self.own_task():
+            return own.info() | {"question": self.question, "choice_ids": own.choices.ids}
+        return self.task(lessons).info()
 
     def task(self, lessons: Path | None) -> Task:
-        if self.question:
-            return QuestionTask(self.id, self.question)
+        if own := self.own_task():
+            return own
         try:
             return task_named(self.id, lessons)
         except Refused:
@@ -79,9 +90,7 @@ class Assignment(msgspec.Struct, frozen=True):
 
     def describe(self, lessons: Path | None) -> dict[str, Any]:
         """Return it for the teacher, with the keys of its questions."""
-        tasks = [
-            it.task(lessons).info() | ({"question": it.question} if it.question else {}) for it in self.items
-        ]
+        tasks = [it.describe(lessons) for it in self.items]
         about = {"id": self.id, "title": self.title, "due": self.due, "changed": self.changed}
         return about | {"tasks": tasks, "opens": self.opens, "week": self.week}
 
@@ -105,17 +114,35 @@ def shipped_item(id: str, lessons: Path | None) -> Item:
     return Item(id, by_browser=task_named(id, lessons).grader == "browser")
 
 
-def own_item(question: OwnQuestion, id: str, before: Sequence[Item]) -> Item:
-    """Return a teacher's question. It keeps its id, and so its answers, while they still fit its form. A
-    new one hides its key, unless it says otherwise."""
-    known = next((it.question for it in before if it.id == id), None)
-    if known and question.hide_key in (None, bool(known.hide_key)):
-        question = msgspec.structs.replace(question, hide_key=known.hide_key)
+def own_item(question: OwnQuestion, before: Item | None = None, hints: Sequence[str] | None = None) -> Item:
+    """Return a teacher's question, or an edit of the one `before`. It keeps its id, and so its answers,
+    unless it has another type or only other choices. A new one hides its key, unless it says otherwise."""
+    known = before.own_task() if before else None
+    if known and question.hide_key in (None, bool(known.question.hide_key)):
+        question = msgspec.structs.replace(question, hide_key=known.question.hide_key)
     elif question.hide_key is None:
         question = msgspec.structs.replace(question, hide_key=True)
-    forms = {it.id: (it.question.ask, len(it.question.choices)) for it in before if it.question}
-    fits = forms.get(id) == (question.ask, len(question.choices))
-    return Item(id if fits else f"question:{new_id()}", question)
+    choices = (
+        _edited_choices(known, question, hints) if known and known.question.ask == question.ask else None
+    )
+    if known is None or choices is None:
+        return Item(f"question:{new_id()}", question)
+    return Item(known.id, question, choices=None if choices == Choices.first(question.choices) else choices)
+
+
+def _edited_choices(
+    known: QuestionTask, question: OwnQuestion, hints: Sequence[str] | None
+) -> Choices | None:
+    """Return the choices after an edit, or None if none of the earlier ones is left. Raises Refused."""
+    before, words = known.choices, question.choices
+    if hints is None:
+        if len(words) != len(before.offered) and not set(words) & set(known.question.choices):
+            return None
+        hints = before.guess_hints(words, known.question.key_index, question.key_index)
+    if len(hints) != len(words):
+        raise Refused("class-question-form")
+    after = before.edited(words, hints)
+    return None if words and not set(after.ids) & set(before.ids) else after
 
 
 async def assignments_of(db: Database, course: str) -> list[Assignment]:

@@ -7,10 +7,9 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 import msgspec
-from msgspec.structs import replace
 
 from app.learn.tasks.attempt import Attempt
-from app.learn.tasks.question import OwnQuestion
+from app.learn.tasks.question import QuestionTask
 from app.sim.errors import Refused
 from app.storage.database import Database
 from app.teach.courses.signs import signs_of
@@ -101,12 +100,11 @@ async def answers_to(db: Database, course: str, assignment: str, task: str) -> A
     return [(author, number, _decoder.decode(text)) for author, number, text in rows]
 
 
-def grade_again(db: Database, assignment: str, question: OwnQuestion, answers: Answers) -> None:
-    """Grade the stored answers to a teacher's question by its corrected key."""
+def grade_again(db: Database, assignment: str, task: QuestionTask, answers: Answers) -> None:
+    """Grade the stored answers to a teacher's question by its present key."""
     for author, number, attempt in answers:
-        right = question.is_right(attempt.response["value"][0])
-        graded = replace(attempt, right=right, completes=right and not attempt.superseded)
-        store_again(db, assignment, author, number, graded)
+        if (graded := task.graded(attempt)) != attempt:
+            store_again(db, assignment, author, number, graded)
 
 
 def store_again(db: Database, assignment: str, author: str, number: int, attempt: Attempt) -> None:

@@ -122,7 +122,7 @@ def _assignments(
         items = [
             shipped_item(task, lessons)
             if isinstance(task, str)
-            else own_item(read_question(msgspec.to_builtins(task)), "", ())
+            else own_item(read_question(msgspec.to_builtins(task)))
             for task in dict.fromkeys(it.tasks)
         ]
         return Assignment(

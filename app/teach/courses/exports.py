@@ -3,16 +3,19 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Iterable
 from typing import Any
 
 import msgspec
 
+from app.learn.tasks.attempt import Attempt
+from app.learn.tasks.question import QuestionTask
 from app.storage.database import Database
 from app.teach.classes.export import answer_text, as_json
 from app.teach.classes.registry import Classes
 from app.teach.classes.results import attempts_of
 from app.teach.classes.state import ClassState
-from app.teach.courses.assignments import assignments_of, extensions_of
+from app.teach.courses.assignments import Assignment, assignments_of, extensions_of
 from app.teach.courses.attempts import attempts_by
 from app.teach.courses.course import Course
 from app.teach.courses.marks import marks_of, records_of
@@ -28,10 +31,19 @@ async def export_course(
     db: Database, classes: Classes, course: Course, now: int, days: float | None
 ) -> dict[str, Any]:
     records = await records_of(db, course.id, now)
-    query = "SELECT student, assignment, attempt FROM course_attempt WHERE course = ? ORDER BY at, number"
+    query = (
+        "SELECT student, assignment, task, attempt FROM course_attempt WHERE course = ? ORDER BY at, number"
+    )
+    questions = _questions_in(records.assignments)
     attempts = [
-        {"student": student, "assignment": assignment, "attempt": msgspec.Raw(text)}
-        for student, assignment, text in await db.read(query, course.id)
+        {
+            "student": student,
+            "assignment": assignment,
+            "attempt": own.exported(msgspec.json.decode(text, type=Attempt))
+            if (own := questions.get(task))
+            else msgspec.Raw(text),
+        }
+        for student, assignment, task, text in await db.read(query, course.id)
     ]
     held = [
         msgspec.structs.asdict(it) | await asyncio.to_thread(as_json, state)
@@ -52,13 +64,20 @@ async def export_student(
     db: Database, classes: Classes, course: Course, student: Student, now: int
 ) -> dict[str, Any]:
     attempts, extensions = await attempts_by(db, course.id, student.id), await extensions_of(db, course.id)
+    set_work = await assignments_of(db, course.id)
+    questions = _questions_in(set_work)
     assignments = [
         {
             "title": it.title,
             "due": it.due_with(extensions.get((student.id, it.id), 0)),
-            "attempts": [one for (id, _), them in attempts.items() if id == it.id for one in them],
+            "attempts": [
+                questions[task].exported(one) if task in questions else one
+                for (id, task), them in attempts.items()
+                if id == it.id
+                for one in them
+            ],
         }
-        for it in await assignments_of(db, course.id)
+        for it in set_work
     ]
     about = {it.id: it for it in await classes_of(db, course.id, now)}
     seats = [
@@ -76,6 +95,10 @@ async def export_student(
     ]
     work = {"assignments": assignments, "classes": seats, "outside": outside}
     return {"course": course.title, **about_student, **work}
+
+
+def _questions_in(assignments: Iterable[Assignment]) -> dict[str, QuestionTask]:
+    return {item.id: own for it in assignments for item in it.items if (own := item.own_task())}
 
 
 def _work_in(state: ClassState, seat: str) -> dict[str, Any]:

@@ -9,7 +9,7 @@ from fastapi import APIRouter
 from msgspec.structs import replace
 from pydantic import Field
 
-from app.learn.tasks.question import read_question
+from app.learn.tasks.question import MAX_CHOICES, read_question
 from app.learn.web.shelf import AShelf
 from app.sim.errors import Refused
 from app.storage.database import Database, keep
@@ -44,6 +44,12 @@ class OwnTask(Strict):
         dict[str, Any], Field(description="`{ask, text, choices?, truth?, explanation?, hide_key?}`.")
     ]
     id: Annotated[TaskId, Field(description="Of a question that the assignment has already.")] = ""
+    choice_ids: Annotated[
+        list[TaskId] | None,
+        Field(
+            max_length=MAX_CHOICES, description='For each choice, the id of the one that it rewords, or `""`.'
+        ),
+    ] = None
 
 
 class NewAssignment(Strict):
@@ -73,7 +79,7 @@ def _read_items(
         raise Refused("course-tasks", limit=MAX_TASKS)
     known = {item.id: item for item in before}
     items = [
-        own_item(read_question(it.question), it.id, before)
+        own_item(read_question(it.question), known.get(it.id), it.choice_ids)
         if isinstance(it, OwnTask)
         else known.get(it) or shipped_item(it, lessons)
         for it in tasks
@@ -127,12 +133,12 @@ async def change_assignment(
             raise Refused("course-begun", count=begun)
         after = replace(after, changed=now if begun else before.changed)
     corrected = [
-        (item.question, await answers_to(db, course.id, before.id, item.id))
+        (task, await answers_to(db, course.id, before.id, item.id))
         for item in items
-        if item.question and item not in before.items
+        if item not in before.items and (task := item.own_task())
     ]
-    for question, answers in corrected:
-        grade_again(db, before.id, question, answers)
+    for task, answers in corrected:
+        grade_again(db, before.id, task, answers)
     if set(items) != set(before.items):
         owe_scores(db, course.id, before.id)
     await keep(db, store_assignment(db, course.id, after))

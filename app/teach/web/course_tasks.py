@@ -76,7 +76,7 @@ async def _work(request: Request, course: Course, student: Student, assignment: 
     task = await asyncio.to_thread(assignment.item(id).task, request.app.state.lessons.folder)
     if isinstance(task, QuestionTask):
         is_over = wall_milliseconds() > await last_deadline(the_database(request), course.id, assignment)
-        task = QuestionTask(task.id, task.question, is_over)
+        task = QuestionTask(task.id, task.question, task.choices, is_over)
     return Work(request, course, Place(course.id, student.id, assignment.id, id), task)
 
 

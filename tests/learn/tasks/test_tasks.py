@@ -173,7 +173,7 @@ CHOICES = {"ask": "choices", "text": "Who?", "choices": ["All", "Some"], "truth"
 )
 def test_a_teachers_question_counts_the_first_answer(question, value, right):
     student = Student(QuestionTask("q1", question))
-    assert set(student.task.pose([], 7, "p1")) == {"ask", "text", "choices"}
+    assert set(student.task.pose([], 7, "p1")) - {"choice_ids"} == {"ask", "text", "choices"}
     attempt, feedback = student.hand_in({"value": value})
     assert (attempt.task, attempt.right, attempt.completes) == ("question:q1", right, right)
     assert student.hand_in({"value": question.get("truth", "other")}) == (attempt, feedback)

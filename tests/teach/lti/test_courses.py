@@ -131,6 +131,16 @@ def test_the_platform_has_the_marks_of_the_table(context: Context) -> None:
     check_marks_follow_the_table(context)
 
 
+@pytest.mark.ci
+def test_the_platforms_marks_stay_when_choices_are_reordered(context: Context) -> None:
+    context.bind().change({"question": QUESTION})
+    task = context.term.get()["assignments"][0]["tasks"][0]["id"]
+    for person, value in (("7", "0"), ("8", "1")):
+        context.student(person).hand_in(context.assignment, task, value=value)
+    context.change({"id": task, "question": QUESTION | {"choices": ["Some", "All"], "truth": "1"}})
+    assert context.gradebook() == {"7": (1, 1)}
+
+
 @pytest.mark.slow
 def test_a_zero_is_sent_after_the_deadline(context: Context, monkeypatch: pytest.MonkeyPatch) -> None:
     context.bind().student().hand_in(context.assignment, LAB, passed=False)

@@ -8,7 +8,7 @@ import {Unreadable} from '../../core/unreadable.js';
 import {localTime} from '../deadline.js';
 import {mergeFields, mergeNames} from './merge-fields.js';
 import {endOfDayIn, timeOf, timeZone} from './days.js';
-import {draftOf, questionFields, questionOf} from './own-question.js';
+import {choiceIdsOf, draftOf, questionFields, questionOf} from './own-question.js';
 import {onSubmit, onValue} from './page.js';
 import {TaskPicker, taskLabel} from './task-picker.js';
 
@@ -19,10 +19,10 @@ import {TaskPicker, taskLabel} from './task-picker.js';
 const USUAL_DAYS = 7;
 
 /** @param {Task} task @returns {Entry} */
-const entryOf = task => (task.question ? {task, draft: draftOf(task.question)} : {task});
+const entryOf = task => (task.question ? {task, draft: draftOf(task.question, task.choice_ids)} : {task});
 
 /** A task as the server takes it. @param {Entry} entry */
-const sent = ({task, draft}) => (draft ? {id: task?.id, question: questionOf(draft)} : task.id);
+const sent = ({task, draft}) => (draft ? {id: task?.id, question: questionOf(draft), ...choiceIdsOf(draft)} : task.id);
 
 /** The same for all, in their order and by their ids. @param {Entry[]} entries */
 const sentById = entries => Object.fromEntries(entries.map((it, i) => [`task ${it.task?.id ?? i}`, sent(it)]));
@@ -185,6 +185,6 @@ export class AssignmentEditor {
     return html`<li><div class="tc-entry"><span class="tc-none">${n}</span>${draft ? html`<b>${t('teach.kind.question')}</b>` : taskLabel(page, task)}
         ${i ? html`<button type="button" class="quiet" aria-label=${t('teach.editor.up', {n})} @click=${() => this.moveUp(i)}>↑</button>` : nothing}
         <button type="button" class="quiet" aria-label=${t('teach.editor.remove', {n})} @click=${() => this.remove(i)}>×</button></div>
-      ${draft ? questionFields(draft, `right-${i}`, t, () => page.draw()) : nothing}</li>`;
+      ${draft ? questionFields(draft, `right-${i}`, t, () => page.draw(), Boolean(this.assignment?.begun)) : nothing}</li>`;
   }
 }

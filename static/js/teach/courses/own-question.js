@@ -1,19 +1,24 @@
 /** A teacher's own question in an assignment. */
 
 import {live} from '../../../vendor/lit-html/directives/live.js';
-import {html} from '../../../vendor/lit-html/lit-html.js';
+import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 
 /** @import {Question} from './wire.js' */
-/** @typedef {{ask: Question['ask'], text: string, choices: string[], right: number, answer: string, explanation: string, hideKey: boolean}} Draft
- * `right` is the index of the right choice, or -1; `answer` is the right number or text. Both stay while `ask` changes. */
+/** @typedef {{ask: Question['ask'], text: string, choices: string[], right: number, answer: string, explanation: string, hideKey: boolean,
+ *   stored?: StoredChoice[]}} Draft
+ * `right` is the index of the right choice, or -1; `answer` is the right number or text. Both stay while `ask` changes.
+ * `stored` has the choice with which each row began. */
+/** @typedef {{id: string, words: string, isRight: boolean, isReworded?: boolean}} StoredChoice
+ * `isReworded` is the teacher's word on whether other words in its row are still this choice. */
 
 const ASKS = ['choices', 'number', 'text'];
 const MAX_CHOICES = 8;
 const MAX_CHARS = {text: 1000, choice: 120, answer: 300};
 
-/** @param {Question} [question] @returns {Draft} */
+/** @param {Question} [question] @param {string[]} [ids] of its choices @returns {Draft} */
 export function draftOf(
   {ask, text, choices = [], truth, explanation = '', hide_key} = {ask: 'choices', text: '', hide_key: true},
+  ids = [],
 ) {
   const hasChoices = ask === 'choices';
   return {
@@ -24,21 +29,50 @@ export function draftOf(
     answer: hasChoices ? '' : (truth ?? ''),
     explanation,
     hideKey: Boolean(hide_key),
+    stored: ids.map((id, i) => ({id, words: choices[i], isRight: truth === String(i)})),
   };
 }
 
+/** The rows that have words. @param {Draft} draft */
+const filledRows = ({choices}) => [...choices.keys()].filter(i => choices[i]?.trim());
+
+/** The stored choice that new words in this row have displaced. The server recognises a choice that has only moved.
+ * @param {Draft} draft @param {number} i */
+function displacedIn({choices, stored = []}, i) {
+  const words = choices[i]?.trim();
+  const isNew = words && !stored.some(it => it.words.trim() === words);
+  return isNew && stored[i] && !choices.some(it => it?.trim() === stored[i].words.trim()) ? stored[i] : null;
+}
+
+/** Unless the teacher says so, new words don't turn a wrong answer into a right one. @param {Draft} draft @param {number} i */
+function keepsAnswers(draft, i) {
+  const stored = displacedIn(draft, i);
+  return Boolean(stored && (stored.isReworded ?? (stored.isRight || draft.right !== i)));
+}
+
+/** The field `choice_ids` of a question whose choices were edited. @param {Draft} draft */
+export function choiceIdsOf(draft) {
+  const {ask, choices, stored = []} = draft;
+  const rows = filledRows(draft);
+  const isUntouched = rows.length === stored.length && stored.every((it, i) => it.words === choices[i]);
+  if (ask !== 'choices' || !stored.length || isUntouched) return {};
+  const stays = (/** @type {number} */ i) => stored[i]?.words === choices[i] || keepsAnswers(draft, i);
+  return {choice_ids: rows.map(i => (stays(i) ? stored[i].id : ''))};
+}
+
 /** Empty choices are left out, and the right one keeps its mark. @param {Draft} draft @returns {Question} */
-export function questionOf({ask, text, choices, right, answer, explanation, hideKey}) {
+export function questionOf(draft) {
+  const {ask, text, choices, right, answer, explanation, hideKey} = draft;
   const about = {ask, text, explanation, hide_key: hideKey};
   if (ask !== 'choices') return {...about, ...(answer.trim() ? {truth: answer.trim()} : {})};
-  const filled = [...choices.keys()].filter(i => choices[i]?.trim());
+  const filled = filledRows(draft);
   const truth = filled.indexOf(right);
   return {...about, choices: filled.map(i => choices[i]), ...(truth < 0 ? {} : {truth: String(truth)})};
 }
 
 /** @param {Draft} draft is changed in place @param {string} group names its radio buttons
- * @param {import('../../core/i18n.js').I18n['t']} t @param {() => void} changed */
-export function questionFields(draft, group, t, changed) {
+ * @param {import('../../core/i18n.js').I18n['t']} t @param {() => void} changed @param {boolean} isBegun by students */
+export function questionFields(draft, group, t, changed, isBegun) {
   const writing = (/** @type {(value: string) => unknown} */ write) => (/** @type {Event} */ e) => {
     write(/** @type {HTMLInputElement} */ (e.target).value);
     changed();
@@ -46,10 +80,16 @@ export function questionFields(draft, group, t, changed) {
   const field = (/** @type {string} */ name) => writing(value => Object.assign(draft, {[name]: value}));
   const radio = (/** @type {number} */ i, /** @type {string} */ label) =>
     html`<input type="radio" name=${group} aria-label=${label} .checked=${live(draft.right === i)} @change=${writing(() => (draft.right = i))}>`;
+  const rewording = (/** @type {number} */ i) => {
+    const stored = isBegun && displacedIn(draft, i);
+    if (!stored) return nothing;
+    const keeps = keepsAnswers(draft, i);
+    return html`<label class="tc-option tc-note tc-reworded"><input type="checkbox" .checked=${live(keeps)} @change=${writing(() => (stored.isReworded = !keeps))}>${t('teach.question.reworded', {words: stored.words})}</label>`;
+  };
   const choice = (/** @type {number} */ i) =>
     html`<div class="tc-option">${radio(i, t('teach.question.is-right', {n: i + 1}))}
       <input aria-label=${t('teach.question.choice', {n: i + 1})} placeholder=${t('teach.question.choice', {n: i + 1})} maxlength=${MAX_CHARS.choice} ?required=${i < 2 || i === draft.right}
-        .value=${live(draft.choices[i] ?? '')} @input=${writing(value => (draft.choices[i] = value))}></div>`;
+        .value=${live(draft.choices[i] ?? '')} @input=${writing(value => (draft.choices[i] = value))}></div>${rewording(i)}`;
   // There is always one empty field for a further choice.
   const count = Math.min(MAX_CHOICES, Math.max(2, draft.choices.findLastIndex(Boolean) + 2));
   const choices =

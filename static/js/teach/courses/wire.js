@@ -10,7 +10,7 @@
 
 /** @typedef {'teacher'|'assistant'} Role */
 /** @typedef {{ask: 'choices'|'number'|'text', text: string, choices?: string[], truth?: string|null, explanation?: string, hide_key?: boolean}} Question */
-/** @typedef {{id: string, kind: string, title: Texts, topic: string, grader: 'server'|'browser', address: string, question?: Question}} Task */
+/** @typedef {{id: string, kind: string, title: Texts, topic: string, grader: 'server'|'browser', address: string, question?: Question, choice_ids?: string[]}} Task */
 /** @typedef {{id: string, title: string, due: number, tasks: Task[], extensions: Record<string, number>, begun: number, changed: number, opens: number, week: string}} Assignment */
 /** @typedef {{title: string, task?: string, week?: string, opens?: number, due?: number}} Proposal what a new assignment begins with */
 /** @typedef {{id: string, title: Texts, opened: number, ended: boolean, url: string, present: number}} HeldClass */

@@ -12,8 +12,8 @@ import {addressOf, backLink, dates, isToDo} from './overview.js';
 
 /** @import {Assignment, Task} from '../../learn/progress/handing.js' */
 /** @import {CoursePage} from './main.js' */
-/** @typedef {{value: string|null, right: boolean, truth: string|null, explanation: string, hidden?: boolean}} Feedback */
-/** @typedef {{ask: 'choices'|'number'|'text', text: string, choices: string[], feedback?: Feedback}} OwnQuestion */
+/** @typedef {{value: string|null, right: boolean, truth: string|null, explanation: string, hidden?: boolean, removed?: string}} Feedback */
+/** @typedef {{ask: 'choices'|'number'|'text', text: string, choices: string[], choice_ids?: string[], feedback?: Feedback}} OwnQuestion */
 
 const MAX_ANSWER_CHARS = 300;
 
@@ -133,8 +133,8 @@ class QuestionView extends TaskView {
     const {page} = this;
     if (this.isSending) return;
     this.isSending = true;
-    const sending = this.handIn({value}).then(
-      feedback => Object.assign(question, {feedback}),
+    const sending = this.handIn(question.choice_ids ? {choice: value} : {value}).then(
+      feedback => feedback && this.open(), // the teacher may have changed the choices meanwhile
       error => (page.view === this ? Promise.reject(error) : null),
     );
     if (await page.reportErrors(sending)) focusOn(page.root.querySelector('.s-verdict'));
@@ -153,7 +153,7 @@ class QuestionView extends TaskView {
   form(question) {
     const {t} = this.page.i18n;
     const choice = (/** @type {string} */ words, /** @type {number} */ at) =>
-      html`<label class="card a-skill"><input type="radio" name="value" value=${at} required><b>${words}</b></label>`;
+      html`<label class="card a-skill"><input type="radio" name="value" value=${question.choice_ids?.[at]} required><b>${words}</b></label>`;
     const field =
       question.ask === 'choices'
         ? html`<div class="s-choices" role="radiogroup" aria-labelledby="question">${question.choices.map(choice)}</div>`
@@ -164,7 +164,7 @@ class QuestionView extends TaskView {
   }
 
   /** @param {OwnQuestion} question @param {Feedback} feedback */
-  verdict({ask, choices}, {value, right, truth, explanation, hidden}) {
+  verdict({ask, choices}, {value, right, truth, explanation, hidden, removed}) {
     const {t} = this.page.i18n;
     const inWords = (/** @type {string} */ it) => ({value: ask === 'choices' ? choices[Number(it)] : it});
     const word =
@@ -172,7 +172,7 @@ class QuestionView extends TaskView {
     const own =
       value === null
         ? html`<p>${t('class.question.none')}</p>`
-        : html`<p>${t('class.question.yours', inWords(value))}</p>
+        : html`<p>${t('class.question.yours', removed ? {value: removed} : inWords(value))}</p>
       <p><b class=${right ? 'a-complete' : ''}>${t(word)}</b></p>`;
     return html`<div class="s-verdict">${own}${hidden ? html`<p class="a-note">${t('mycourse.key-later')}</p>` : nothing}
         ${truth !== null && !right ? html`<p>${t('class.question.truth', inWords(truth))}</p>` : nothing}
