@@ -50,6 +50,8 @@ STATUS = {
     "class-code": 404,
     "class-name-taken": 409,
     "course-number-taken": 409,
+    "other-student": 409,
+    "other-teacher": 409,
     "class-lead": 403,
     "lesson-in-class": 403,
     "network-elsewhere": 403,

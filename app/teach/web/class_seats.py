@@ -10,9 +10,9 @@ from app.teach.classes.session import Session
 from app.teach.courses.course import find_course
 from app.teach.web.class_access import AClass, AStudent, Owned, SomeClasses, private_json, set_cookie
 from app.teach.web.class_lead_link import PrivateLink, with_qr_code
-from app.teach.web.classes import Proof
 from app.teach.web.course_access import known_student, the_database
 from app.teach.web.course_students import personal_link
+from app.teach.web.identity import PersonalProof, check_same_seat
 from app.visitors import address, prefix, public_address
 from app.web.dependencies import AHub
 
@@ -58,12 +58,14 @@ async def new_seat_link(
 
 @router.post("/classes/{id}/seat", status_code=204)
 async def take_seat(
-    proof: Proof, session: AClass, classes: SomeClasses, hub: AHub, request: Request
+    proof: PersonalProof, session: AClass, classes: SomeClasses, hub: AHub, request: Request
 ) -> Response:
     """Exchange the token of a personal link for the seat's cookie."""
-    if not classes.student_with(session, proof.token):
+    if not (person := classes.student_with(session, proof.token)):
         hub.count_wrong_token(address(request))
         raise Refused("class-seat-link")
+    if not proof.replace:
+        await check_same_seat(request, session, person)
     response = Response(status_code=204)
     set_cookie(request, response, seat_cookie(session.id), proof.token, classes.days(session))
     return response

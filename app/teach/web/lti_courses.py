@@ -34,6 +34,7 @@ from app.teach.courses.platforms import (
 from app.teach.courses.students import MAX_NAME_CHARS, new_student
 from app.teach.courses.teachers import teacher_with
 from app.teach.web.course_access import become_student, become_teacher, known_teacher, the_database
+from app.teach.web.identity import MayReplace, check_same_teacher
 from app.visitors import address, prefix
 from app.web.dependencies import Strict, the_hub
 
@@ -48,6 +49,7 @@ class CourseChoice(Strict):
     """The token of a teacher's link, for a browser without its cookie, as in a platform's frame."""
     course: Annotated[str, Field(max_length=20)] = ""
     assignment: Annotated[str, Field(max_length=20)] = ""
+    replace: MayReplace = True
 
 
 async def _linkable(request: Request, context: str, token: str) -> list[Course]:
@@ -89,6 +91,8 @@ async def bind_course(request: Request, context: str, choice: CourseChoice) -> t
 async def bind_link(request: Request, response: Response, tool: Tool, choice: CourseChoice) -> str:
     """Make a launched link lead to the chosen course or assignment, and return the course's address."""
     db, link = the_database(request), Link(*tool.link_of(choice.ticket), choice.course, choice.assignment)
+    if not choice.replace:
+        await check_same_teacher(request, choice.teacher)
     await bind_course(request, link.context, choice)
     await keep(db, store_link(db, link))
     if choice.teacher:

@@ -16,7 +16,7 @@ from app.teach.courses.students import count_people
 from app.teach.courses.teachers import OWN_PLAN, Teacher
 from app.teach.web.class_access import SomeClasses, delete_cookie, private_json, the_classes
 from app.teach.web.class_lead_link import PrivateLink, with_qr_code
-from app.teach.web.classes import Proof, Token, describe_class
+from app.teach.web.classes import Token, describe_class
 from app.teach.web.course_access import (
     ADatabase,
     ATeacher,
@@ -32,6 +32,7 @@ from app.teach.web.course_access import (
     teacher_and_token,
     the_database,
 )
+from app.teach.web.identity import PersonalProof, check_same_teacher
 from app.visitors import address, public_address
 from app.web.dependencies import AHub, Strict, the_hub
 
@@ -131,13 +132,15 @@ async def confirm_teacher_link(db: ADatabase, teacher: ATeacher) -> None:
 
 @router.post("/enter", status_code=204)
 async def enter_as_teacher(
-    proof: Proof, db: ADatabase, hub: AHub, request: Request, response: Response
+    proof: PersonalProof, db: ADatabase, hub: AHub, request: Request, response: Response
 ) -> None:
     """Exchange the token of a teacher's link for its cookie."""
     teacher = await teachers.teacher_with(db, proof.token)
     if teacher is None:
         hub.count_wrong_token(address(request))
         raise Refused("teacher-link")
+    if not proof.replace:
+        await check_same_teacher(request, proof.token)
     teachers.mark_saved(db, teacher.id)  # whoever opens the link has it
     await become_teacher(request, response, proof.token)
 
