@@ -97,6 +97,20 @@ def test_paxos_is_invented_stalled_changed_and_passed_on(open_page: OpenPage, se
     expect(page.locator("#sentence")).to_have_text(TEXTS["build.question.conflict"])
 
 
+def test_the_win_outlasts_starting_over(open_page: OpenPage, served: Served) -> None:
+    path = ["need-all", *WINNING]
+    page = open_page(f"/lessons/build-it?path={','.join(path[:-1])}", ready=False)
+    choose(page, path[-1])
+    in_header(page, '[data-do="restart"]').click()
+    for shown in (path, WINNING):
+        page.goto(f"{served.address}/lessons")
+        page.locator("#build.done .le-go").click()
+        expect(page.locator("#sentence")).to_have_text(TEXTS["build.won"])
+        assert page.url.endswith(f"?path={','.join(shown)}")
+        # Release 1.5.0 has stored only that the game was won.
+        page.evaluate("localStorage.removeItem('quorumscope.progress.game:build-it/win')")
+
+
 @pytest.mark.slow
 def test_it_is_handed_in_as_an_assignment(browser: Browser, served: Served) -> None:
     course = Term(served)

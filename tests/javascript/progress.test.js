@@ -209,6 +209,53 @@ test('of two places in Build it the farther stays, however many wrong choices th
   }
 });
 
+/** Loads two files in both orders, and twice, and checks the record each time. */
+function checkMerged(id, records, wanted) {
+  for (const order of [records, records.toReversed()]) {
+    progress.forget();
+    for (const record of [...order, ...order]) loadProgress(fileOf({[id]: record}));
+    assert.deepEqual(within(progress.of(...id.split(':')), wanted), wanted);
+  }
+}
+
+test('a round that was won later does not drop the path', () => {
+  const [onPath, inGame] = [
+    {path: 'zookeeper', lesson: 'znodes', at: 1},
+    {challenge: 'shop-crash/cut', at: 2},
+  ];
+  checkMerged('latest:place', [onPath, inGame], {...onPath, ...inGame});
+});
+
+test('one answer in a new browser does not drop a mastered skill', () => {
+  const mastered = {answered: 30, points: 15, goal: 15, interval: 3, day: 5};
+  checkMerged('skill:quorum', [mastered, {answered: 1, points: 1, goal: 5, day: 9}], {...mastered, day: 9});
+});
+
+test('a wrong answer still costs points', () => {
+  progress.attempt('skill', 'quorum', {answered: 30, points: 15, day: 5});
+  progress.attempt('skill', 'quorum', {answered: 31, points: 12, day: 5});
+  assert.equal(progress.of('skill', 'quorum').points, 12);
+});
+
+test("the date of an exam does not drop today's session", () => {
+  const session = {day: 9, of: 5, asked: ['quorum']};
+  checkMerged('plan:exam', [{exam: 20, session: {day: 3}}, {session}], {exam: 20, session});
+});
+
+test('of one exam in two browsers, the copy with more answers stays', () => {
+  const sheet = {key: {}, question: {fields: []}};
+  const sitting = responses => ({open: {began: 1, at: 0, sheets: [sheet, sheet], responses}});
+  checkMerged('sitting:exam', [sitting([{}, null]), sitting([{}, {}])], sitting([{}, {}]));
+});
+
+test('a miss does not replace a broken promise, in a file or in play', async () => {
+  const final = kind => ({kind, moves: [], scene: {servers: []}, stamp: {en: kind, zh: kind}});
+  checkMerged('ending:a/b', [{struck: final('broken')}, {struck: final('missed')}], {struck: final('broken')});
+  const {noteFinal} = await import('../../static/js/learn/shop/record.js');
+  noteFinal({scene: {servers: []}, ending: final('missed')}, {lesson: 'a', step: 'b', moves: [], struck: true});
+  assert.equal(progress.of('ending', 'a/b').struck.kind, 'broken');
+});
+
 test('a step is unread only if it is unread in both browsers', () => {
   const lessons = [
     {at: 'a', far: 2},

@@ -20,6 +20,7 @@ import {
   NAMES,
   designNamed,
   designOf,
+  directPath,
   forcedCards,
   idOf,
   isWrongTurn,
@@ -35,6 +36,8 @@ import {BuildView} from './view.js';
 /** @import {Beat, Design, Game, Recording} from './types.js' */
 
 const NAME = 'build-it';
+/** The record that keeps the last win when the visitor moves on, as with *Start over*. */
+const WIN = `${NAME}/win`;
 export const CHALLENGE = `${NAME}/paxos`;
 
 export class BuildPage {
@@ -69,7 +72,7 @@ export class BuildPage {
 
   start() {
     const query = new URLSearchParams(location.search);
-    const linked = query.get('path')?.split(',') ?? [];
+    const linked = query.has('win') ? this.storedWin() : (query.get('path')?.split(',') ?? []);
     const design = designNamed(this.game, query.get('design') ?? '');
     this.part('sentence').replaceChildren();
     foldInto(inHeader('#places'), this.part('aside'));
@@ -81,6 +84,13 @@ export class BuildPage {
     this.open(wanted, wanted.length && path.join() === wanted.join() ? unseen : undefined);
     if (design) this.attack(design);
     else if (query.has('design') || this.path.length < linked.length) this.note(this.i18n.t('build.bad-link'));
+  }
+
+  /** The path of the visitor's win, or none. Up to release 1.5.0, *Start over* left only the fact that it was won. */
+  storedWin() {
+    const paths = [NAME, WIN].map(name => playablePath(this.game, progress.of('game', name).path));
+    const won = paths.map(path => winningPath(this.game, path)).find(path => path.length);
+    return won ?? (progress.of('challenge', CHALLENGE).solved ? directPath(this.game) : []);
   }
 
   /** @param {string} name */
@@ -125,6 +135,8 @@ export class BuildPage {
   /** Only the visitor's own move changes their stored place. A link or an old tab does not.
    * @param {string[]} path @param {number} [unseen] */
   moveTo(path, unseen) {
+    const won = this.storedWin();
+    if (won.length) progress.note('game', WIN, {path: won});
     progress.note('game', NAME, {path});
     rememberGame(path.length ? CHALLENGE : '');
     this.open(path, unseen);
@@ -219,6 +231,7 @@ export class BuildPage {
 
   writeAddress() {
     const url = new URL(location.href);
+    url.searchParams.delete('win');
     for (const [name, value] of Object.entries({path: this.path.join(), design: this.free && idOf(this.free.design)}))
       value ? url.searchParams.set(name, value) : url.searchParams.delete(name);
     history.replaceState(null, '', url.href.replaceAll('%2C', ','));

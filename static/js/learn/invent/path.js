@@ -58,6 +58,12 @@ export const isWrongTurn = (game, path) =>
 /** The choices up to Paxos, or none. @param {Game} game @param {string[]} path */
 export const winningPath = (game, path) => path.slice(0, path.findIndex(id => game.turns[id].question === NAMES) + 1);
 
+/** The choices that lead to Paxos without a wrong turn. @param {Game} game */
+export function directPath(game) {
+  const won = Object.values(game.turns).find(it => it.question === NAMES);
+  return Object.keys(game.options).map(card => `${card}-${won?.design[card]}`);
+}
+
 /** @param {Game} game @param {Design} design @param {string} card */
 export const isInPlay = (game, design, card) =>
   Object.entries(game.requires[card] ?? {}).every(([other, options]) => options.includes(design[other]));

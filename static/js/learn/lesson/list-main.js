@@ -81,7 +81,9 @@ function drawGame(el) {
   const isWon = met.every(Boolean);
   const key = isWon ? 'lessons.game.won' : isBegun ? 'paths.continue' : 'lessons.game.play';
   el.classList.toggle('done', isWon);
-  /** @type {HTMLElement} */ (el.querySelector('.le-go')).textContent = i18n.t(key);
+  const link = /** @type {HTMLAnchorElement} */ (el.querySelector('.le-go'));
+  link.textContent = i18n.t(key);
+  link.search = isWon && el.id === 'build' ? 'win' : ''; // the card of Break it always shows its wins
 }
 
 /** The main button continues the game that was just played, or else the learner's path.

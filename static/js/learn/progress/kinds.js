@@ -24,10 +24,11 @@ import {migrate} from './migrations.js';
  * @typedef {{exam: number, skills: string[], questions: number, session: Session}} Plan */
 /** How many answers each wrong rule of a skill has fitted, and the last such question.
  * @typedef {{rules: Record<string, {count: number, seed: number, generator: number}>}} Mistakes */
-/** The choices made in *Build it*, and how many recordings of the last choice are still to be played.
+/** The choices made in *Build it*, and how many recordings of the last choice are still to be played. The choices of the
+ * last win are a record of their own.
  * @typedef {{path: string[], unseen: number}} Game */
 /** The last picture of an attack in the shop, and the moves that lead to it.
- * @typedef {{moves: string[], scene: import('../shop/types.js').Scene, kind: 'won'|'held'|'broken',
+ * @typedef {{moves: string[], scene: import('../shop/types.js').Scene, kind: 'won'|'held'|'broken'|'missed',
  *   stamp: import('../shop/types.js').Words}} Final */
 /** What *Continue* leads to: the `challenge` of a game, if that was played last, or else the `lesson` on a `path`. `at` is
  * the time in milliseconds. @typedef {{path: string, lesson: string, challenge: string, at: number}} Latest */
@@ -91,6 +92,24 @@ const cleanFinal = it =>
     ? {moves: names(it.moves), scene: it.scene, kind: it.kind, stamp: {en: text(it.stamp.en), zh: text(it.stamp.zh)}}
     : null;
 
+/** The preferred ending, unless it is a miss and the other is not. @param {Final|null} preferred @param {Final|null} other */
+export const betterFinal = (preferred, other) =>
+  !preferred || (preferred.kind === 'missed' && other && other.kind !== 'missed') ? other : preferred;
+
+/** The record that was practised last counts. If it has fewer answers, it does not continue the other, as in a new browser,
+ * so what the other has earned stays. @param {Records['skill']} here @param {Records['skill']} added */
+function mergeSkill(here, added) {
+  const [later, earlier] = (added.day - here.day || added.answered - here.answered) > 0 ? [added, here] : [here, added];
+  const skill = {...later, seen: [...new Set([...here.seen, ...added.seen])].slice(-MAX_SEEN)};
+  if (later.answered >= earlier.answered) return skill;
+  for (const name of /** @type {const} */ (['answered', 'points', 'goal', 'interval']))
+    skill[name] = Math.max(later[name], earlier[name]);
+  return {...skill, suspected: {...earlier.suspected, ...later.suspected}};
+}
+
+/** @param {Records['sitting']} sitting */
+const countAnswers = ({open}) => open?.responses.filter(Boolean).length ?? 0;
+
 /** @param {any} it */
 const isSitting = it =>
   list(it?.sheets)[it?.at] &&
@@ -113,6 +132,7 @@ export const KINDS = {
       }),
     merge: (here, added) => ({
       ...(here.at && here.far >= added.far ? here : added),
+      far: Math.max(here.far, added.far),
       unread: [...new Set([...here.unread, ...added.unread])].filter(i => !hasRead(here, i) && !hasRead(added, i)),
       done: here.done || added.done,
       answers: {...added.answers, ...here.answers},
@@ -166,10 +186,7 @@ export const KINDS = {
         .slice(-MAX_SEEN)
         .map(fingerprint => text(fingerprint, 16)),
     }),
-    merge: (here, added) => ({
-      ...((added.day - here.day || added.answered - here.answered) > 0 ? added : here), // the one practised last
-      seen: [...new Set([...here.seen, ...added.seen])].slice(-MAX_SEEN),
-    }),
+    merge: mergeSkill,
   },
   exam: {
     clean: it => ({
@@ -203,7 +220,11 @@ export const KINDS = {
         right: count(session?.right),
       },
     }),
-    merge: (here, added) => (added.exam > here.exam ? added : here),
+    merge(here, added) {
+      const [a, b] = [added.session, here.session];
+      const session = (a.day - b.day || a.asked.length - b.asked.length) > 0 ? a : b;
+      return {...(added.exam > here.exam ? added : here), session};
+    },
   },
   mistakes: {
     clean: ({rules}) => ({
@@ -230,7 +251,10 @@ export const KINDS = {
   },
   ending: {
     clean: it => ({played: cleanFinal(it.played), struck: cleanFinal(it.struck)}),
-    merge: (here, added) => ({played: here.played ?? added.played, struck: here.struck ?? added.struck}),
+    merge: (here, added) => ({
+      played: betterFinal(here.played, added.played),
+      struck: betterFinal(here.struck, added.struck),
+    }),
   },
   run: {
     clean: ({address}) => ({address: ROOM_ADDRESS.exec(address)?.[0] ?? ''}),
@@ -238,7 +262,11 @@ export const KINDS = {
   },
   latest: {
     clean: it => ({path: text(it.path), lesson: text(it.lesson), challenge: text(it.challenge, 121), at: time(it.at)}),
-    merge: (here, added) => (added.at > here.at ? added : here),
+    merge(here, added) {
+      const [later, earlier] = added.at > here.at ? [added, here] : [here, added];
+      const {path, lesson} = later.path ? later : earlier; // a game is played on no path
+      return {...later, path, lesson};
+    },
   },
   draft: {
     clean: it => ({
@@ -251,6 +279,9 @@ export const KINDS = {
   },
   sitting: {
     clean: ({open}) => ({open: isSitting(open) ? open : null}),
-    merge: (here, added) => (here.open ? here : added),
+    merge(here, added) {
+      const isFurther = added.open?.began === here.open?.began && countAnswers(added) > countAnswers(here);
+      return here.open && !isFurther ? here : added;
+    },
   },
 };

@@ -3,6 +3,7 @@
 import {postJson} from '../../core/api.js';
 import {assigned} from '../progress/assigned.js';
 import {rememberGame} from '../progress/games.js';
+import {betterFinal} from '../progress/kinds.js';
 import {progress} from '../progress/store.js';
 
 /** @import {Turn} from './types.js' */
@@ -24,7 +25,9 @@ export function noteSolved(turn, place) {
 export function noteFinal({scene, ending}, {lesson, step, moves, struck}) {
   if (!ending?.stamp) return;
   const final = {moves, scene, kind: ending.kind, stamp: ending.stamp};
-  progress.note('ending', `${lesson}/${step}`, {[struck ? 'struck' : 'played']: final});
+  const name = `${lesson}/${step}`;
+  const variant = struck ? 'struck' : 'played';
+  progress.note('ending', name, {[variant]: betterFinal(final, progress.of('ending', name)[variant])});
 }
 
 /** With the rule, and without it. @param {string} lesson @param {string} step */
