@@ -7,15 +7,19 @@ from starlette.types import Message, Receive
 
 from app.sim.encoding import decode_text
 from app.sim.errors import Refused
+from app.sim.json_text import in_file
 from app.sim.wellformed import check_message
 
 
 async def in_utf8(request: Request) -> Receive:
-    """Read the whole body, and give it in UTF-8 to whoever asks next. Raises Refused."""
+    """Read the whole body, and give it in UTF-8 to whoever asks next. Raises Refused. A body that
+    is sent as plain text is somebody's file, so its refusal does not speak of a request."""
     text = decode_text(await request.body(), f"{request.method} {request.scope['path']}")
     try:
         check_message(text)
     except Refused as refused:
+        if request.headers.get("content-type") == "text/plain":
+            raise in_file(refused) from None
         raise Refused("bad-request", where="body", detail=refused) from None
     parts: list[Message] = [{"type": "http.request", "body": text.encode()}]
 

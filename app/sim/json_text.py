@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from app.sim.errors import Refused
-from app.sim.wellformed import check_json
+from app.sim.wellformed import at_place, check_finite, check_json
 
 MAX_QUOTED_CHARS = 60
 SPACE = " \t\r\n"
@@ -61,11 +61,19 @@ def json_values(text: str) -> Iterator[tuple[int, Any]]:
         start = more.start()
 
 
+def in_file(mistake: Refused) -> Refused:
+    """Return a refusal of `app.sim.wellformed` as a whole sentence about a file."""
+    if mistake.code == "json-place":
+        return Refused("json-at", **mistake.params | mistake.reasons)
+    return Refused("json-unread", what=mistake)
+
+
 def _first_value(text: str) -> int:
     try:
         check_json(text)
+        check_finite(text)
     except Refused as refused:
-        raise Refused("json-unread", what=refused) from None
+        raise in_file(refused) from None
     if not (found := _VALUE_START.search(text)):
         raise Refused("json-empty")
     return found.start()
@@ -122,5 +130,4 @@ def _cause(text: str, place: int, said: str) -> tuple[int, str]:
 
 
 def _at(text: str, place: int, what: Refused) -> Refused:
-    line, column = text.count("\n", 0, place) + 1, place - text.rfind("\n", 0, place)
-    return Refused("json-at", line=line, column=column, what=what)
+    return at_place(text, place, what, "json-at")

@@ -4,6 +4,7 @@ beyond all measure, and without numbers that Python does not read. Each kind of 
 from __future__ import annotations
 
 import json
+import math
 import re
 from collections.abc import Iterator
 from itertools import accumulate
@@ -26,6 +27,13 @@ _WHOLE = re.compile(r"\\(?:u[dD][89abAB]\w\w\\u[dD][c-fC-F]\w\w|[^u])", re.DOTAL
 """Two such escapes, or one of another kind, as that of a backslash."""
 _LONG_NUMBER = re.compile(rf"(?<!\d)\d{{{MOST_DIGITS + 1}}}")
 """Looked for only where a number begins, which takes a time that grows no faster than the text."""
+_FINITE = re.compile(
+    rf"(?:[\s\ufeff,:{{}}\[\]]++|{_STRING.pattern}|true|false|null"
+    r"|-?\d{1,99}+(?:\.\d++)?+(?:[eE](?:-\d++|\+?[01]?\d?\d))?+(?![\d.eE]))*+",
+    re.DOTALL,
+)
+"""JSON up to its first number that may be too large for a float."""
+_NUMBER = re.compile(r"(?P<integer>-?\d++(?![.eE]))|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?|NaN|-?Infinity")
 _TOML_TEXT = re.compile(
     r'''""".*?(?:"""|\Z)|"[^"\n]*"?|#[^\n]*|'''
     r"""'''.*?(?:'''|\Z)|'[^'\n]*'?""",
@@ -41,27 +49,46 @@ _LEVEL = {"[": 1, "{": 1, "]": -1, "}": -1}
 
 def check_json(text: str) -> None:
     """Raise Refused for JSON that is nested too deeply (`too-deep`), contains half a character
-    (`no-character`) or has an integer that is too long (`too-many-digits`). The refusal's text is a part of a
-    sentence."""
+    (`no-character`, within `json-place`) or has an integer that is too long (`too-many-digits`). The
+    refusal's text is a part of a sentence."""
     if text.count("[") + text.count("{") > DEEPEST:
         brackets = filter(_LEVEL.__contains__, _STRING.sub("", text))
         if max(accumulate(map(_LEVEL.__getitem__, brackets)), default=0) > DEEPEST:
             raise Refused("too-deep", most=DEEPEST)
-    if _HALF.search(text) and (half := _HALF.search(_WHOLE.sub(" ", text))):
-        raise Refused("no-character", what=half[0])
+    if _HALF.search(text) and (half := _HALF.search(_WHOLE.sub(lambda it: " " * len(it[0]), text))):
+        raise at_place(text, half.start(), Refused("no-character", what=half[0]))
     if _LONG_NUMBER.search(text):
         for field, digits in _long_numbers(text):
             raise Refused("too-many-digits", field=field or "–", digits=digits, most=MOST_DIGITS)
 
 
+def check_finite(text: str) -> None:
+    """Raise Refused (`json-place`) for `NaN`, `Infinity` or a number such as `1e999`. Python's parser accepts
+    them, but a browser's does not, and no answer can contain them."""
+    place = 0
+    while (skipped := _FINITE.match(text, place)) and (number := _NUMBER.match(text, skipped.end())):
+        if not number["integer"] and not math.isfinite(float(number[0])):
+            is_word = number[0][-1].isalpha()
+            what = Refused("json-constant", what=number[0]) if is_word else Refused("json-huge")
+            raise at_place(text, number.start(), what)
+        place = number.end()
+
+
+def at_place(text: str, place: int, what: Refused, code: str = "json-place") -> Refused:
+    """Return a refusal that names the line and the column of the mistake at this index."""
+    line, column = text.count("\n", 0, place) + 1, place - text.rfind("\n", 0, place)
+    return Refused(code, line=line, column=column, what=what)
+
+
 def check_message(text: str) -> None:
-    """Raise Refused for JSON that `check_json` refuses or that has too many lists and objects
-    (`too-many-parts`). This is for messages that are read while rooms wait."""
+    """Raise Refused for JSON that `check_json` or `check_finite` refuses, or that has too many lists and
+    objects (`too-many-parts`). This is for messages that are read while rooms wait."""
     if text.count("[") + text.count("{") > MOST_PARTS:
         bare = _STRING.sub("", text)
         if bare.count("[") + bare.count("{") > MOST_PARTS:
             raise Refused("too-many-parts", most=MOST_PARTS)
     check_json(text)
+    check_finite(text)
 
 
 def check_toml(text: str) -> None:

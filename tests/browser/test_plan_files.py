@@ -35,6 +35,8 @@ def test_a_plan_with_a_mistake_is_refused_with_its_cause(browser, served):
         for text, said in (
             (whole.replace('"选举"', '"选举",'), "Line 4, column 15: JSON does not allow a comma"),
             (whole.replace('"version": 1', '"title": {}'), "Line 3, column 3: “title” is given twice"),
+            (whole.replace('"version": 1', '"version": NaN'), "Line 2, column 14: JSON does not allow NaN"),
+            (whole[:-9_000] + "\\q" + whole[-9_000:], "a backslash in JSON must be doubled"),
             (whole[:-9_000], "ends too early"),
             (whole.replace('"a"', f'"{"a" * 4_001}"', 1), "Part 1: “text.en” has 4001 characters"),
             (plan_file(picture()[:-20]), "Part 2: This image is incomplete"),

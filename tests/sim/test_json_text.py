@@ -30,6 +30,11 @@ from tests.sweeping import examples, for_each
         ('{\n"a": "b', 2, "cut-off"),
         ('{"a": 1}\n}', 2, "extra"),
         ('{"a": {"b": "}"},\n"b": "a",\n"\\u0061": 2}', 3, "twice"),
+        ('{"NaN": "\\" NaN",\n"a": NaN}', 2, "constant"),
+        ("[true, null, 1e300, -1.5e-999,\n-Infinity]", 2, "constant"),
+        ("[1,\n1e999]", 2, "huge"),
+        (f"[{'9' * 400},\n-{'9' * 400}.0]", 2, "huge"),
+        ('{"a": "b, "c":\n"NaN"}', 1, "comma"),
     ],
 )
 def test_a_mistake_has_its_line_and_its_cause(text, line, cause):
@@ -45,12 +50,16 @@ def test_a_mistake_has_its_line_and_its_cause(text, line, cause):
         (" \n", "empty"),
         ("[" * 5_000, "nested"),
         ("[" + "1" * 5_000, "digits"),
-        ('"\\ud800"', "not a valid character"),
     ],
 )
 def test_what_has_no_line_is_refused_too(text, said):
     with pytest.raises(Refused, match=said):
         parse_json(text)
+
+
+def test_half_a_character_has_its_place():
+    with pytest.raises(Refused, match=r"^Line 2, column 16: \\ud800 is not a valid character"):
+        parse_json('[\n"\\ud83d\\ude00\\n\\ud800"]')
 
 
 def test_values_may_follow_each_other_in_any_layout():

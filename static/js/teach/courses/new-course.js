@@ -4,6 +4,7 @@ import {live} from '../../../vendor/lit-html/directives/live.js';
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {fetchJson, postJson} from '../../core/api.js';
 import {BASE} from '../../core/base.js';
+import {orElse} from '../../core/keeping.js';
 import {pickedFile, readTextFile} from '../../core/textfile.js';
 import {Unreadable} from '../../core/unreadable.js';
 import {addImage, forget, needsTeacher} from '../plans/storage.js';
@@ -22,8 +23,10 @@ const MAX_FILE_MEGABYTES = 100;
 /** An entry of `images`: a SHA-256 and its text. */
 const IMAGE = /("[0-9a-f]{64}"\s*:\s*")[^"\n]*"/g;
 
-/** The images would not fit one request. Lines keep their numbers, which a refusal names. @param {string} text */
-const withoutImages = text => text.replace(IMAGE, '$1"');
+/** The images would not fit one request, so only a damaged one is sent. Lines keep their numbers, which a refusal names.
+ * @param {string} text */
+const withoutImages = text =>
+  text.replace(IMAGE, (entry, key) => orElse(() => JSON.parse(`{${entry}}`) && `${key}"`, entry));
 
 /** @param {TeacherPage} page @param {Offer[]} ready */
 export function askForCourse(page, ready) {
@@ -105,7 +108,7 @@ async function open({name, text, title: own}, {title: typed, first_day}) {
   const source = text ? {file: withoutImages(text)} : {ready: name};
   const made = await postJson('/api/course-files/open', {title, first_day, ...ownZone(), ...source});
   try {
-    const images = text && made.uploads.length ? JSON.parse(text).images : {};
+    const images = text && made.uploads.length ? JSON.parse(text.trim()).images : {};
     for (const {plan, image} of made.uploads)
       if ((await addImage(plan, images[image])) !== image) throw new Unreadable('course-file-image', {});
   } catch (error) {

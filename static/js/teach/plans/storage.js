@@ -49,7 +49,8 @@ export const emptyPlan = () => ({version: 1, title: {en: 'My class', zh: '我的
 export const storePlan = async plan => (await postJson('/api/plans', {plan})).key;
 
 /** Rejected with the line and the cause if the text is no JSON object. @param {string} text of a plan's file */
-export const checkSyntax = text => fetchJson('/api/plans/syntax', {method: 'POST', body: text});
+export const checkSyntax = text =>
+  fetchJson('/api/plans/syntax', {method: 'POST', body: text}, {'Content-Type': 'text/plain'});
 
 /** @param {string} key */
 export const load = key => fetchJson('/api/plan', {}, bearer(key));
