@@ -2,12 +2,18 @@
 
 import {BASE} from './base.js';
 import {ask} from './server.js';
+import {Unreadable} from './unreadable.js';
 
-/** A request that the server refused, with its sentence in the page's language. */
+/** With these, a proxy answers for a server that is down. */
+const GATEWAY_STATUSES = [502, 503, 504];
+
+/** A request that the server refused, with its sentence in the page's language. An answer from elsewhere, such as a proxy's
+ * error page, has no `code`. */
 export class Problem extends Error {
   /** @param {{message?: string, code?: string, params?: Record<string, any>}} body @param {number} status */
   constructor(body, status) {
     super(body.message ?? String(status));
+    this.status = status;
     this.code = body.code ?? '';
     this.params = body.params ?? {};
   }
@@ -29,8 +35,15 @@ export async function answered(response) {
   return body;
 }
 
-/** What is said of a request that came to nothing. @param {any} error @param {{t: (key: string) => string}} i18n @returns {string} */
-export const sentenceOf = (error, i18n) => (error.code ? error.message : i18n.t('home.unreachable'));
+/** What is said of a request or a file that came to nothing. @param {any} error
+ * @param {{t: (key: string, params?: Record<string, any>) => string}} i18n @param {string} [away] the key of what is said if no server has answered
+ * @returns {string} */
+export function sentenceOf(error, i18n, away = 'home.unreachable') {
+  if (error instanceof Unreadable) return i18n.t(`errors.${error.code}`, error.params);
+  if (error.code) return error.message;
+  const hasAnswered = error instanceof Problem && !GATEWAY_STATUSES.includes(error.status);
+  return hasAnswered ? i18n.t('errors.http', {status: error.status}) : i18n.t(away);
+}
 
 /** The commands that lead to a moment: as text, for large numbers would be rounded. @param {import('../types.js').Ctx['store']} store @param {{branch: string, seq: number, time: number}} at */
 export async function journalOf(store, {branch, seq, time}) {

@@ -2,7 +2,6 @@
 
 import {skipShown} from '../core/announcer.js';
 import {Page} from '../core/page.js';
-import {Unreadable} from '../core/unreadable.js';
 import {sentenceOf} from '../core/api.js';
 import {whenReachable} from '../core/reachable.js';
 import {makeRoom} from '../core/rooms.js';
@@ -21,7 +20,7 @@ export function complain(sentence) {
 /** Says why a request has failed. If the server could not be reached, it also says when that is over.
  * @param {unknown} error @param {I18n} i18n */
 async function complainOf(error, i18n) {
-  const sentence = error instanceof Unreadable ? error.textIn(i18n) : sentenceOf(error, i18n);
+  const sentence = sentenceOf(error, i18n);
   const problem = byId('problem');
   complain(sentence);
   const isBack = sentence === i18n.t('home.unreachable') && (await whenReachable());

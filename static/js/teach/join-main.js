@@ -1,7 +1,7 @@
 /** Joining a class: a code, a nickname, and a seat that this browser keeps. */
 
 import {announce} from '../core/announcer.js';
-import {fetchJson, postJson} from '../core/api.js';
+import {fetchJson, postJson, sentenceOf} from '../core/api.js';
 import {leaveFor} from '../core/leaving.js';
 import {queryAll, byId, startPage} from '../pages/page.js';
 import {checkRequiredOnSubmit} from './required.js';
@@ -40,7 +40,7 @@ function sayNameIsTaken(sentence) {
 
 /** @param {any} error @param {import('../types.js').Ctx['i18n']} i18n */
 function sayProblem(error, i18n) {
-  byId('problem').textContent = error.code ? error.message : i18n.t('join.unreachable');
+  byId('problem').textContent = sentenceOf(error, i18n, 'join.unreachable');
   byId('problem').scrollIntoView({block: 'nearest'});
 }
 

@@ -3,7 +3,7 @@
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {live} from '../../../vendor/lit-html/directives/live.js';
 import {pickedFile, readTextFile} from '../../core/textfile.js';
-import {Problem} from '../../core/api.js';
+import {Problem, sentenceOf} from '../../core/api.js';
 import {makeRoom} from '../../core/rooms.js';
 import {journalOf} from './trace.js';
 
@@ -49,7 +49,7 @@ class RoomForm {
 
   /** @param {any} error */
   sayProblem(error) {
-    if (!(error instanceof Problem)) return this.i18n.t('home.unreachable');
+    if (!(error instanceof Problem && error.code)) return sentenceOf(error, this.i18n);
     const {line, key} = error.params;
     if (line && !error.message.includes(String(line)))
       return this.i18n.t('home.problem.line', {line, problem: error.message});

@@ -5,7 +5,7 @@ import {BASE} from '../../core/base.js';
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {Refused} from '../../core/refused.js';
 import {isHere} from '../../core/server.js';
-import {fetchJson, journalOf} from '../../core/api.js';
+import {fetchJson, journalOf, sentenceOf} from '../../core/api.js';
 import {judgeFrom} from '../../core/laws.js';
 import {pieces} from '../../core/linebreaks.js';
 import {plainText} from '../../core/reading.js';
@@ -185,8 +185,7 @@ export class Aside {
       if (this.found.is === 'guess') this.showHints(this.hints || 1);
       if (this.isMet) await this.count();
     } catch (error) {
-      const refused = /** @type {any} */ (error);
-      this.problem = refused.code ? refused.message : this.t('lesson.unreachable');
+      this.problem = sentenceOf(error, this, 'lesson.unreachable');
     }
     this.busy = this.isSearching = false;
     this.draw();

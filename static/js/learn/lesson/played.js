@@ -1,6 +1,7 @@
 /** A challenge that offers only its own moves: the task above a quiet figure, and under it the buttons and the verdict. */
 
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
+import {sentenceOf} from '../../core/api.js';
 import {focusPart} from '../../core/focus.js';
 import {inLines} from '../../figure/stage/words.js';
 import {bringStoryIntoView} from '../../figure/story/in-view.js';
@@ -223,7 +224,7 @@ export class Played extends Aside {
     try {
       await act();
     } catch (/** @type {any} */ error) {
-      this.problem = error.code ? this.ctx.actions.explain(error) : this.t('lesson.unreachable');
+      this.problem = error.code ? this.ctx.actions.explain(error) : sentenceOf(error, this, 'lesson.unreachable');
     }
   }
 

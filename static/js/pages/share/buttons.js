@@ -1,5 +1,6 @@
 /** Whatever has `data-share` shares the scenario, the lesson or the plan of that name. */
 
+import {sentenceOf} from '../../core/api.js';
 import {queryAll} from '../page.js';
 
 /** @param {import('../../types.js').Ctx['i18n']} i18n */
@@ -23,10 +24,10 @@ export function mountShares(i18n) {
   for (const button of queryAll('[data-share]')) {
     button.removeAttribute('disabled');
     button.addEventListener('click', () =>
-      open(button).catch(() => {
+      open(button).catch(error => {
         made = null;
         const said = document.getElementById('problem');
-        if (said) said.textContent = i18n.t('home.unreachable');
+        if (said) said.textContent = sentenceOf(error, i18n);
       }),
     );
   }

@@ -95,7 +95,7 @@ export class SkillQuestions {
       if (this.posed !== posed) return;
       if (isOutdated(error)) await page.reportErrors(source.reload());
       this.view.lock(false);
-      this.notice = error.code ? sentenceOf(error, page.i18n) : page.i18n.t('assignment.unsent');
+      this.notice = sentenceOf(error, page.i18n, 'assignment.unsent');
     }
     page.draw();
   }
