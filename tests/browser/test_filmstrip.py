@@ -31,7 +31,7 @@ def test_forty_cards_fit_a_laptop_and_move_by_keyboard(open_page, served):
     assert (titles[:2], titles[-1]) == (["S2", "S4"], "S1")
     page.keyboard.press("Delete")
     for title in ("S4", "S3"):
-        click(page, "plan.restore")
+        click(page, "plan.undo")
         expect(page.locator("#fs-chosen")).to_have_text(title)
 
 

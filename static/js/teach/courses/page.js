@@ -5,7 +5,7 @@ import {announce, skipShown} from '../../core/announcer.js';
 import {sentenceOf} from '../../core/api.js';
 import {COPY_KEYS, copy} from '../../core/clipboard.js';
 import {focusDialog, openDialog} from '../../core/dialog.js';
-import {Unreadable} from '../../core/unreadable.js';
+import {pressButtonsOnce} from '../../learn/lesson/double-press.js';
 import {byId, mountPage} from '../../pages/page.js';
 import {focusOn, keepingFocus} from '../focus.js';
 
@@ -20,6 +20,7 @@ export class TeacherPage {
     this.i18n = i18n;
     this.t = i18n.t;
     this.root = byId('teacher');
+    pressButtonsOnce(this.root);
     this.dialog = document.body.appendChild(
       Object.assign(document.createElement('dialog'), {className: 'card tc-dialog'}),
     );
@@ -75,7 +76,7 @@ export class TeacherPage {
       await work();
       this.unsavedForm = null;
     } catch (error) {
-      this.problem.text = error instanceof Unreadable ? error.textIn(this.i18n) : sentenceOf(error, this.i18n);
+      this.problem.text = sentenceOf(error, this.i18n);
     }
     this.isBusy = false;
     this.tooEarlyAt = '';

@@ -2,6 +2,8 @@
  * The tab keeps each change until the server has it, so that a reload loses nothing. */
 
 import {inTab} from '../../core/keeping.js';
+import {PlanHistory, refill} from './history.js';
+import {RemovedImages} from './images.js';
 import {change} from './storage.js';
 
 export class PlanDraft {
@@ -18,6 +20,8 @@ export class PlanDraft {
     this.base = left?.base ?? JSON.stringify(stored);
     /** A version that was sent without an answer, as JSON. The server may or may not have it. @type {string} */
     this.unanswered = left?.unanswered ?? '';
+    this.history = new PlanHistory(this.plan);
+    this.removedImages = new RemovedImages(key);
   }
 
   get isUnsaved() {
@@ -51,19 +55,21 @@ export class PlanDraft {
     const {lacks, part, plan, origins} = await this.post(sent, prefer);
     const own = origins?.map(index => (index === null ? {} : parts[index])) ?? parts;
     if (plan && sent === JSON.stringify(this.plan)) {
-      // A part stays the same object, so that it stays chosen and keeps the focus.
       refill(this.plan, {...plan, parts: own.map((it, index) => refill(it, plan.parts[index]))});
       this.base = JSON.stringify(this.plan);
+      this.history.skipChange();
     }
     return {lacks, lacking: own[part - 1]};
   }
 
   /** @param {string} version of the plan, as JSON @param {'mine'|'theirs'} [prefer] */
   async post(version, prefer) {
+    const [plan, base] = [JSON.parse(version), JSON.parse(this.base)];
+    await this.removedImages.prepareSave(base, plan);
     if (version !== this.base) this.unanswered = version;
     this.keep();
     try {
-      const answer = await change(this.key, JSON.parse(version), JSON.parse(this.base), prefer);
+      const answer = await change(this.key, plan, base, prefer);
       Object.assign(this, {base: version, unanswered: ''});
       return answer;
     } catch (/** @type {any} */ error) {
@@ -71,10 +77,4 @@ export class PlanDraft {
       throw error;
     }
   }
-}
-
-/** @param {Record<string, unknown>} target @param {object} fields */
-function refill(target, fields) {
-  for (const name of Object.keys(target)) delete target[name];
-  return Object.assign(target, fields);
 }

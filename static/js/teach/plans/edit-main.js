@@ -7,6 +7,7 @@ import {BASE} from '../../core/base.js';
 import {linkIn} from '../../core/experiment-link.js';
 import {inTab} from '../../core/keeping.js';
 import {Unreadable} from '../../core/unreadable.js';
+import {pressButtonsOnce} from '../../learn/lesson/double-press.js';
 import {byId, mountPage} from '../../pages/page.js';
 import {focusOn, keepingFocus} from '../focus.js';
 import {filmstrip, focusCard, totalOf} from '../storyboard/filmstrip.js';
@@ -19,22 +20,22 @@ import {PlanDraft} from './draft.js';
 import {Dragging} from './dragging.js';
 import {takeLink} from './experiment.js';
 import {clamp, numberField, setField} from './fields.js';
-import {checkImageFiles, inDeckOrder, uploadImage, withImages} from './images.js';
+import {MAX_PART_MINUTES} from './history.js';
+import {checkImageFiles, inDeckOrder, uploadImage} from './images.js';
 import {notices} from './notices.js';
 import {PartForm, fresh} from './part.js';
 import {PartSearch} from './search.js';
 import {PlanSettings} from './settings.js';
-import {addImage, load, loadClasses, openClassWithPlan, remember} from './storage.js';
+import {load, loadClasses, openClassWithPlan, remember} from './storage.js';
+import {UndoControls} from './undo.js';
 
 /** @import {Card} from '../class/wire.js' */
-/** A removed part, with its image as `withImages` gives it: the server deletes an image with its last slide.
- * @typedef {{part: object, index: number, file: Promise<{images?: Record<string, string>}>}} Removed */
+/** @import {Direction, Step} from './history.js' */
 
 const TYPING_PAUSE_MS = 500;
 const RETRY_MS = 5000;
 /** As in app/teach/classes/plan.py. */
 const MAX_PARTS = 200;
-const MAX_PART_MINUTES = 240;
 
 export class Editor {
   root = byId('plan');
@@ -47,7 +48,6 @@ export class Editor {
   /** Why the last other request has failed. */ problem = '';
   /** Why no class can follow the saved plan yet, and in which part. */ lack = {lacks: '', lacking: null};
   /** How far the images of a deck are. @type {{done: number, of: number}|null} */ upload = null;
-  /** The parts that *Undo* brings back, the last first. @type {Removed[]} */ removed = [];
   timer = 0;
 
   /** @param {import('../../types.js').I18n} i18n @param {string} key */
@@ -63,6 +63,8 @@ export class Editor {
     this.form = new PartForm(this, [...lessons], scenarios);
     this.search = new PartSearch(this, lessons);
     this.settings = new PlanSettings(this);
+    this.undoControls = new UndoControls(this);
+    pressButtonsOnce(this.root);
     this.handout = new Handout(i18n, draw, () => this.boardToPrint());
     this.runAndReport(() => this.open());
     // Leaving the tab stores its changes, and coming back fetches those of other tabs.
@@ -101,18 +103,13 @@ export class Editor {
 
   // -- loading and saving ------------------------------------------------------------------------------------
 
-  /** @param {unknown} error */
-  sentenceOf(error) {
-    return error instanceof Unreadable ? error.textIn(this.i18n) : sentenceOf(error, this.i18n);
-  }
-
   /** @param {() => Promise<any>} work */
   async runAndReport(work) {
     this.problem = '';
     try {
       await work();
     } catch (error) {
-      this.problem = this.sentenceOf(error);
+      this.problem = sentenceOf(error, this.i18n);
     }
     this.draw();
   }
@@ -122,7 +119,7 @@ export class Editor {
     remember(this.key, this.plan.title);
     const index = Number(inTab.read(`quorumscope.chosen-part.${this.key}`));
     this.choice = {part: this.parts[index], index};
-    if (this.draft.isUnsaved) this.onChange();
+    if (this.draft.isUnsaved) this.saveSoon();
     const link = takeLinkFor(this.key);
     if (link) await this.addExperiment(link, this.parts.length);
     if (!this.parts.length) this.runAndReport(() => this.search.open());
@@ -135,9 +132,28 @@ export class Editor {
     return Promise.all([this.boards.update([...this.parts]), this.form.loadLessonsOf(this.parts)]);
   }
 
-  /** @param {Removed[]} [removed] what *Undo* can bring back afterwards */
-  onChange(removed = []) {
-    this.removed = removed;
+  /** Every edit ends here, and so becomes a step of the history. @param {object} [group] edits of one group make one step */
+  onChange(group = this.undoControls.group) {
+    const step = this.draft?.history.record(group);
+    this.saveSoon();
+    return step;
+  }
+
+  /** Undoes or redoes a step, and shows what has changed. @param {Direction} direction */
+  travel(direction) {
+    const shown = this.plan?.title[this.i18n.lang()];
+    const wasOnCard = document.activeElement?.matches('.fs-card, .fs-add');
+    const changed = this.draft?.history.travel(direction);
+    if (!changed) return this.draw();
+    this.saveSoon();
+    if (changed.index >= 0) this.choose(Math.max(0, Math.min(changed.index, this.parts.length - 1)));
+    else if (shown === this.plan.title[this.i18n.lang()]) this.showPane('more');
+    if (wasOnCard) focusCard(this, this.chosen);
+    const place = changed.index < 0 ? 'plan' : 'part';
+    announce(this.i18n.t(`plan.${direction}.${place}`, {number: changed.index + 1}));
+  }
+
+  saveSoon() {
     removeHandout();
     this.draft?.keep();
     this.saveAfter(TYPING_PAUSE_MS);
@@ -213,10 +229,10 @@ export class Editor {
     return this.runAndReport(async () => {
       this.checkRoomFor(1);
       this.parts.splice(index, 0, part);
-      this.onChange();
+      const step = this.onChange();
       this.choose(index);
       focusOn(this.root.querySelector('.pl-fields :is(textarea, [type="text"])') ?? byId('fs-chosen'));
-      if (part.kind === 'lesson') await this.addMinutes(part, (await this.boards.estimate(part)) - part.minutes);
+      if (part.kind === 'lesson') this.addMinutes(step, part, (await this.boards.estimate(part)) - part.minutes);
       await this.loadScreens();
     });
   }
@@ -237,23 +253,11 @@ export class Editor {
 
   /** @param {number} index */
   remove(index) {
-    const [part] = this.parts.splice(index, 1);
-    this.onChange([{part, index, file: withImages({parts: [part]}).catch(() => ({}))}, ...this.removed]);
+    this.parts.splice(index, 1);
+    this.onChange();
     this.choose(Math.max(0, Math.min(index, this.parts.length - 1)));
     focusCard(this, this.chosen);
-  }
-
-  /** @param {Removed} removed */
-  async restore({part, index, file}) {
-    for (const data of Object.values((await file).images ?? {})) {
-      await this.save();
-      await addImage(this.key, data);
-    }
-    if (this.parts.includes(part)) return; // after a double click
-    this.parts.splice(index, 0, part);
-    this.onChange(this.removed.filter(it => it.part !== part));
-    this.choose(this.parts.indexOf(part));
-    focusCard(this, this.chosen);
+    announce(this.i18n.t('plan.removed', {number: index + 1}));
   }
 
   /** Changes which screens a lesson has, and its minutes by as much as their estimate changes. So a teacher's own margin stays.
@@ -261,17 +265,18 @@ export class Editor {
   changeSteps(part, change) {
     const before = this.boards.estimate(part);
     change();
-    this.onChange();
+    const step = this.onChange();
     return this.runAndReport(async () => {
       const [old, now] = await Promise.all([before, this.boards.estimate(part), this.boards.update([part])]);
-      this.addMinutes(part, now - old);
+      this.addMinutes(step, part, now - old);
     });
   }
 
-  /** @param {any} part @param {number} minutes */
-  addMinutes(part, minutes) {
-    part.minutes = clamp(part.minutes + minutes, 1, MAX_PART_MINUTES);
-    this.onChange();
+  /** The estimate comes from the server, after the step that it belongs to.
+   * @param {Step|undefined} step @param {any} part @param {number} minutes */
+  addMinutes(step, part, minutes) {
+    this.draft?.history.amend(step, () => (part.minutes = clamp(part.minutes + minutes, 1, MAX_PART_MINUTES)));
+    this.saveSoon();
   }
 
   /** @param {number} index @param {string} name */
@@ -329,11 +334,11 @@ export class Editor {
     await this.runAndReport(async () => {
       checkImageFiles(files);
       this.checkRoomFor(files.length);
+      this.draw();
       for (const file of inDeckOrder(files)) {
-        this.draw();
         const slide = {kind: 'slide', minutes: 1, image: await uploadImage(this.key, file)};
         this.parts.splice(index + upload.done++, 0, slide);
-        this.draft?.keep();
+        this.onChange(upload);
       }
     });
     this.upload = null;
@@ -374,7 +379,7 @@ export class Editor {
     const more = () => this.showPane(this.pane === 'more' ? 'part' : 'more', '.fs-pane h2');
     const {length: taught} = this.settings.classes;
     return html`<header class="fs-bar">${this.settings.titleField(this.i18n.lang(), t('plan.name'))}
-      <p class="fs-total">${totalOf(this)} · <span class="pl-state" data-state=${state} data-announce=${isSaved ? 'event' : 'off'}>${t(state)}</span></p>
+      <p class="fs-total">${totalOf(this)} · <span class="pl-state" data-state=${state} data-announce=${isSaved ? 'event' : 'off'}>${t(state)}</span></p>${this.undoControls.template()}
       <div class="fs-tools"><button type="button" class="button" @click=${() => this.runAndReport(() => this.search.open())}><span aria-hidden="true">＋</span>${t('plan.add')}</button>
         <span class="pl-handout">${this.handout.template()}</span>
         <button type="button" class="button" aria-expanded=${String(this.pane === 'more')} @click=${more}>${t(taught ? 'plan.more.taught' : 'plan.more')}</button>
@@ -402,9 +407,12 @@ export class Editor {
     const {chosen} = this;
     const {part, lacks} = this.entries[chosen];
     const number = {number: chosen + 1};
-    const setMinutes = (/** @type {number} */ minutes) => this.addMinutes(part, minutes - part.minutes);
+    const setMinutes = (/** @type {number} */ minutes) => {
+      part.minutes = minutes;
+      this.onChange();
+    };
     const arrow = (/** @type {string} */ sign, /** @type {string} */ key, /** @type {number} */ to) =>
-      html`<button type="button" class="button" aria-label=${t(key, number)} title=${t(key, number)} aria-disabled=${this.parts[to] ? nothing : 'true'} @click=${() => this.move(chosen, to)}>${sign}</button>`;
+      html`<button type="button" class="button" aria-label=${t(key, number)} title=${t(key, number)} data-repeats aria-disabled=${this.parts[to] ? nothing : 'true'} @click=${() => this.move(chosen, to)}>${sign}</button>`;
     return {
       length: html`<label class="pl-minutes">${numberField(t('plan.minutes', number), part.minutes, [1, MAX_PART_MINUTES], setMinutes)} ${t('plan.min')}</label>`,
       fields: html`<div class="pl-fields">${this.form.template(part)}${lacks ? html`<p class="pl-notice pl-lacks">${t('plan.lacks', {what: lacks})}</p>` : nothing}</div>`,

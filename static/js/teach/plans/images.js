@@ -1,6 +1,8 @@
 /** The images of slides: scaled down in the browser, stored with the plan, and packed into the plan's file. */
 
+import {answered} from '../../core/api.js';
 import {BASE} from '../../core/base.js';
+import {orElse} from '../../core/keeping.js';
 import {Unreadable} from '../../core/unreadable.js';
 import {isCutOff} from './cut-off.js';
 import {addImage, change, checkSyntax, forget, storePlan} from './storage.js';
@@ -76,23 +78,51 @@ export async function uploadImage(key, file) {
   return addImage(key, await base64Of(await scaleDown(file)));
 }
 
+/** @param {any} plan @returns {Set<string>} the ids of its slides' images */
+const imagesOf = ({parts}) => new Set(parts.flatMap((/** @type {any} */ it) => it.image || []));
+
+/** @param {string} id @returns {Promise<Blob|null>} null if the server has no such image */
+async function download(id) {
+  const response = await fetch(imageAddress(id));
+  if (response.status === 404) return null;
+  return response.ok ? response.blob() : answered(response);
+}
+
+/** The server deletes an image with its last slide. The editor keeps a copy, and uploads it when *Undo* brings it back. */
+export class RemovedImages {
+  /** By id. @type {Map<string, Blob|null>} */ copies = new Map();
+
+  /** @param {string} key of the plan */
+  constructor(key) {
+    this.key = key;
+  }
+
+  /** @param {any} stored the plan as the server has it @param {any} plan which is about to replace that */
+  async prepareSave(stored, plan) {
+    const [before, after] = [imagesOf(stored), imagesOf(plan)];
+    for (const id of before) if (!after.has(id) && !this.copies.get(id)) this.copies.set(id, await download(id));
+    for (const [id, copy] of this.copies)
+      if (copy && after.has(id) && !before.has(id)) await addImage(this.key, await base64Of(copy));
+  }
+}
+
 /** The plan as its file has it: `images` holds each image in base64. @param {any} plan */
 export async function withImages(plan) {
   /** @type {Record<string, string>} */ const images = {};
-  for (const {image} of plan.parts) {
-    if (!image || images[image]) continue;
-    const response = await fetch(imageAddress(image));
-    if (!response.ok) throw new Unreadable('unknown-image', {});
-    images[image] = await base64Of(await response.blob());
+  for (const id of imagesOf(plan)) {
+    const blob = await download(id);
+    if (!blob) throw new Unreadable('unknown-image', {});
+    images[id] = await base64Of(blob);
   }
   return Object.keys(images).length ? {...plan, images} : plan;
 }
 
 /** Stores the plan of a file with its images, or nothing of it. @param {string} text @returns {Promise<string>} its key */
 export async function storePlanFile(text) {
-  // Browsers do not all say where a mistake is, and none reports a key that is given twice. The images would not fit a request.
-  await checkSyntax(text.replace(BASE64, '"'));
-  const {images, ...plan} = JSON.parse(text);
+  // Browsers do not all say where a mistake is, and none reports a key that is given twice. The images would not fit a request,
+  // so only a damaged one is sent.
+  await checkSyntax(text.replace(BASE64, it => orElse(() => JSON.parse(`${it}"`) && '"', it)));
+  const {images, ...plan} = JSON.parse(text.trim()); // of byte order marks, too
   const key = await storePlan(plan);
   try {
     for (const [name, data] of Object.entries(images ?? {})) await addImageOfFile(key, plan.parts, name, data);

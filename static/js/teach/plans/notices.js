@@ -1,13 +1,13 @@
-/** What the editor says below the cards: problems, progress, and what can be undone or is still to do. */
+/** What the editor says below the cards: problems, progress, and what is still to do. */
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
+import {sentenceOf} from '../../core/api.js';
 import {lacksDescription} from '../description.js';
 
 /** @param {import('./edit-main.js').Editor} editor */
 export function notices(editor) {
   const {t} = editor.i18n;
   const {saveError, upload} = editor;
-  const [removed] = editor.removed;
   const button = (/** @type {string} */ key, /** @type {() => unknown} */ run) =>
     html`<button type="button" class="button small" @click=${run}>${t(key)}</button>`;
   const notice = (/** @type {string} */ name, /** @type {string} */ text, /** @type {unknown[]} */ ...buttons) =>
@@ -20,18 +20,9 @@ export function notices(editor) {
   const isConflict = saveError?.code === 'plan-conflict';
   return html`<div class="pl-notices">
       ${isConflict ? notice('pl-problem pl-conflict', t('errors.plan-conflict'), ...sides) : nothing}
-      ${saveError && !isConflict ? notice('pl-problem', editor.sentenceOf(saveError)) : nothing}
+      ${saveError && !isConflict ? notice('pl-problem', sentenceOf(saveError, editor.i18n)) : nothing}
       ${editor.problem ? notice('pl-problem', editor.problem) : nothing}
       ${editor.parts.length || upload ? nothing : html`<p class="fs-help">${t('plan.deck.text')}</p>`}
       ${upload ? notice('', t('plan.deck.progress', upload)) : nothing}
-      ${
-        removed
-          ? notice(
-              '',
-              t('plan.removed', {number: removed.index + 1}),
-              button('plan.restore', () => editor.runAndReport(() => editor.restore(removed))),
-            )
-          : nothing
-      }
       ${undescribed.length && !upload ? notice('pl-undescribed', t('plan.undescribed', {count: undescribed.length}), describe) : nothing}</div>`;
 }
