@@ -17,7 +17,7 @@ from tests.sweeping import for_each
 
 NOT_RUN = re.compile(
     r"""quorumscope\ (site|raft-lab|quorum\ --table|hunt\ 2pc\ --every)  # not quick
-    | quorumscope\ (teacher-link|practice\ .*--solve)  # their input is the reader's own
+    | quorumscope\ (teacher-link|tidy|practice\ .*--solve)  # their input is the reader's own
     | quorumscope\ hunt\ mine/  # tests/custom_protocols compares what they print with the manual""",
     re.VERBOSE,
 )

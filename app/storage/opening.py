@@ -4,12 +4,17 @@ from pathlib import Path
 
 from app.storage import file, remote
 from app.storage.postgresql import Postgresql
-from app.storage.sqlite import Sqlite
+from app.storage.sqlite import Sqlite, SqliteBesideServer
 from app.storage.writer import Writer
 
 
 def database_at(where: str) -> Writer:
     return Postgresql(where) if remote.is_remote(where) else Sqlite(where)
+
+
+def database_beside_server(where: str) -> Writer:
+    """Return the database for a command, which servers may be using."""
+    return Postgresql(where) if remote.is_remote(where) else SqliteBesideServer(where)
 
 
 def secret(where: str, name: str) -> str:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import sqlite3
 from collections.abc import AsyncIterator
 from typing import Any
 
@@ -11,7 +12,7 @@ import aiosqlite
 
 from app.storage.backlog import Write
 from app.storage.database import Value
-from app.storage.file import MEMORY, connect, reason
+from app.storage.file import MEMORY, CannotKeep, connect, connect_beside_server, migrations, reason, version
 from app.storage.writer import NotNow, Writer, group_by_statement, log
 
 DISK = ("SQLITE_FULL", "SQLITE_IOERR", "SQLITE_READONLY", "SQLITE_BUSY", "SQLITE_CANTOPEN", "SQLITE_CORRUPT")
@@ -29,7 +30,10 @@ class Sqlite(Writer):
         self._db: aiosqlite.Connection
 
     async def _connect(self) -> None:
-        self._db = await aiosqlite.Connection(lambda: connect(self._path), 64)
+        self._db = await aiosqlite.Connection(self._open_file, 64)
+
+    def _open_file(self) -> sqlite3.Connection:
+        return connect(self._path)
 
     async def _disconnect(self) -> None:
         await self._db.close()
@@ -100,3 +104,19 @@ class Sqlite(Writer):
             await self._db.execute(f"DELETE FROM {table}")
             await self._db.execute(f"INSERT INTO {table} SELECT * FROM moved")
             await self._db.execute("DROP TABLE moved")
+
+
+class SqliteBesideServer(Sqlite):
+    """The file as a command uses it, whether or not a server runs. Its tables are never migrated."""
+
+    def __init__(self, path: str) -> None:
+        super().__init__(path)
+        with contextlib.closing(connect_beside_server(path)) as db:
+            if version(db) != len(migrations()):
+                raise CannotKeep(
+                    f"{path} belongs to another version of Quorumscope. Use the command of the version that "
+                    "serves it, or serve it with this one first."
+                )
+
+    def _open_file(self) -> sqlite3.Connection:
+        return connect_beside_server(self._path)

@@ -22,6 +22,7 @@ class Teach(Wing):
         "exam": Command(
             "app.teach.exams.cli", "write variants of an exam and their key, for paper, Moodle or Canvas"
         ),
+        "tidy": Command("app.teach.cli", "list what is stored and unused, or delete it; a server may run"),
         "teacher-link": Command("app.teach.courses.cli", "replace a teacher's private link that is lost"),
     }
 

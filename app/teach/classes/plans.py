@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import json
+import re
 import secrets
-from collections.abc import Callable
+from collections.abc import Callable, Container
 from typing import Any
 
 import msgspec
@@ -18,6 +19,7 @@ from app.teach.classes.plan_merge import Merged, Side, merge_plans
 from app.teach.classes.session import wall_milliseconds
 
 MAX_MERGES = 20
+PLAN_ID = re.compile("[0-9a-f]{64}")
 
 
 class Plans:
@@ -92,12 +94,16 @@ class Plans:
 
     async def forget_unopened(self, since: int) -> int:
         """Delete the plans that nobody has opened since then and that no course has. Return their number."""
-        unused = (
-            "FROM plan WHERE used < ?"
-            " AND NOT EXISTS (SELECT 1 FROM course_term WHERE term LIKE '%' || plan.id || '%')"
-        )
-        ((count,),) = await self._db.read(f"SELECT count(*) {unused}", since)
-        if count:
-            self._db.write(f"DELETE {unused}", since)
+        old = {id for (id,) in await self._db.read("SELECT id FROM plan WHERE used < ?", since)}
+        unused = old and old - await plans_in_courses(self._db)
+        for id in sorted(unused):
+            self._db.write("DELETE FROM plan WHERE id = ? AND used < ?", id, since)
+        if unused:
             await keep(self._db, self.images.drop_orphans())
-        return int(count)
+        return len(unused)
+
+
+async def plans_in_courses(db: Database, leaving: Container[str] = ()) -> set[str]:
+    """Return the ids of the plans in the weeks of all courses but these."""
+    terms = await db.read("SELECT course, term FROM course_term")
+    return {id for course, term in terms if course not in leaving for id in PLAN_ID.findall(term)}
