@@ -10,6 +10,7 @@ from app.learn.lessons.submitted import examine
 from app.learn.lessons.visitors_lessons import VisitorsLessons, name_of
 from app.learn.lessons.zipped import example
 from app.learn.web.shelf import AShelf
+from app.rendering.language import code_page
 from app.rooms.quotas import LESSONS
 from app.sim.errors import Refused
 from app.texts import LANGS
@@ -62,7 +63,7 @@ async def keep(new: NewLesson, key: Key, given: SomeGiven, hub: AHub, request: R
     if key:
         await given.text(name_of(key))
     admission = await admit(request, LESSONS, 0 if key else 1)
-    text, problems = await compute(request, examine, new.zip)
+    text, problems = await compute(request, examine, new.zip, code_page(request))
     if problems:
         told = [{lang: problem.message(lang) for lang in LANGS} for problem in problems]
         raise Refused("lesson-refused", count=len(told), problems=told)

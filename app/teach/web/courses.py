@@ -29,7 +29,6 @@ from app.teach.courses.seats import adopt_class, classes_of, count_present
 from app.teach.courses.students import count_students, mark_joined, student_with
 from app.teach.web.class_access import SomeClasses, private_json
 from app.teach.web.class_lead_link import PrivateLink, with_qr_code
-from app.teach.web.classes import Proof
 from app.teach.web.course_access import (
     ACourse,
     ADatabase,
@@ -42,6 +41,7 @@ from app.teach.web.course_access import (
     remember,
     role_in,
 )
+from app.teach.web.identity import PersonalProof, check_same_student
 from app.teach.web.teacher import hang_up_leads, teacher_or_new
 from app.visitors import address, prefix, public_address
 from app.web.dependencies import LAST, AHub, Strict, admit
@@ -159,7 +159,13 @@ async def end_assistant_link(db: ADatabase, course: Taught, classes: SomeClasses
 
 @router.post("/{id}/enter")
 async def enter_course(
-    proof: Proof, request: Request, response: Response, db: ADatabase, course: ACourse, hub: AHub, now: Now
+    proof: PersonalProof,
+    request: Request,
+    response: Response,
+    db: ADatabase,
+    course: ACourse,
+    hub: AHub,
+    now: Now,
 ) -> dict[str, str]:
     """Exchange the token of an assistant's or a student's link for its cookie, and give the `role`."""
     if is_assistant_token(course, proof.token):
@@ -169,6 +175,8 @@ async def enter_course(
     if student is None:
         hub.count_wrong_token(address(request))
         raise Refused("course-link")
+    if not proof.replace:
+        await check_same_student(request, course, student)
     await keep(db, mark_joined(db, course.id, student.id, now))
     await become_student(request, response, course.id, proof.token)
     return {"role": "student"}

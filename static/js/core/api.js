@@ -21,7 +21,9 @@ export class Problem extends Error {
 
 /** @param {string} url from the server's root on @param {RequestInit} [init] @param {Record<string, string>} [more] headers @returns {Promise<any>} */
 export async function fetchJson(url, init, more = {}) {
-  const headers = {'Content-Type': 'application/json', 'Accept-Language': document.documentElement.lang, ...more};
+  // The answer is in the page's language. The browser's own say which code page a file may have.
+  const languages = [document.documentElement.lang, ...navigator.languages].join();
+  const headers = {'Content-Type': 'application/json', 'Accept-Language': languages, ...more};
   return answered(await ask(BASE + url, {...init, headers}));
 }
 

@@ -54,7 +54,8 @@
 /** @typedef {{skill: string, rule: string, name: Texts, lesson: {address: string, title: Texts, step: number}|null, alive: string[], treated: string, before: Share, after: Share|null}} WrongRule */
 /** @typedef {{assignments: Column[], classes: {id: string, title: Texts, opened: number}[], students: Student[], matches: Match[], rules: WrongRule[]|null, struggles: Record<string, Struggle>|null, outside: OutsideColumn[]}} Marks */
 /** @typedef {{id: string, title: string, of: number, marks: Record<string, number>}} OutsideColumn */
-/** @typedef {{columns: {heading: string, marks: Record<string, number>}[], unmatched: string[], unmatched_count: number}} MarkSheet */
+/** @typedef {{heading: string, marks: Record<string, number>, unread: Record<string, string>}} SheetColumn */
+/** @typedef {{columns: SheetColumn[], unmatched: string[], unmatched_count: number, other_sheets: string[]}} MarkSheet */
 
 /** @typedef {{title: Texts, minutes: number, parts: Texts[]}} PlanOutline */
 /** @typedef {{id: string, title: string, plan: string, holiday: boolean, reading?: string}} Week */
