@@ -3,6 +3,7 @@
 import {render} from '../../../vendor/lit-html/lit-html.js';
 import {fetchJson, postJson} from '../../core/api.js';
 import {attempt, byId, mountPage} from '../../pages/page.js';
+import {enterWithLink} from '../entering.js';
 import {keepingFocus} from '../focus.js';
 
 export class HomeworkPage {
@@ -40,13 +41,13 @@ export class HomeworkPage {
   }
 
   /** Exchanges the token of a private or personal link for its cookie. @param {'lead'|'seat'|'student'} name
-   * @param {string} path that takes the token @returns {Promise<boolean>} whether the address had a token */
+   * @param {string} path that takes the token @returns {Promise<boolean>} whether a token was exchanged */
   async prove(name, path = name) {
     const token = new URLSearchParams(location.hash.slice(1)).get(name);
     if (!token) return false;
     history.replaceState(null, '', location.pathname + location.search);
-    await this.post(path, {token});
-    return true;
+    const url = `/api/${this.api}/${path}`;
+    return Boolean(await (name === 'lead' ? postJson(url, {token}) : enterWithLink(url, {token}, this.i18n)));
   }
 
   /** @param {Record<string, string>} text in both languages */

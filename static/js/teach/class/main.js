@@ -1,9 +1,10 @@
 /** A class's page: the room in the middle, and around it what a lead, a student or a projector needs. */
 
 import {addressForOthers} from '../../core/base.js';
-import {fetchJson} from '../../core/api.js';
+import {postJson} from '../../core/api.js';
 import {failAtStart} from '../../core/loading.js';
 import {RoomFrame} from '../../room/mount.js';
+import {enterWithLink} from '../entering.js';
 import {classPolicy} from './story-policy.js';
 
 /** What each sees beside the room: nobody loads another's, and it comes after the picture. */
@@ -26,7 +27,8 @@ async function prove() {
   const link = addressForOthers();
   history.replaceState(null, '', location.pathname + location.search);
   try {
-    await fetchJson(`/api/classes/${id}/${name}`, {method: 'POST', body: JSON.stringify({token})});
+    const url = `/api/classes/${id}/${name}`;
+    await (role === 'lead' ? postJson(url, {token}) : enterWithLink(url, {token}, frame.i18n));
     return {link, problem: ''};
   } catch (/** @type {any} */ error) {
     return {link, problem: error.code ? error.message : ''};

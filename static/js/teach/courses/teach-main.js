@@ -5,6 +5,7 @@ import {fetchJson, postJson} from '../../core/api.js';
 import {BASE} from '../../core/base.js';
 import {dateText} from '../../core/dates.js';
 import {Unreadable} from '../../core/unreadable.js';
+import {enterWithLink} from '../entering.js';
 import {addressOf, knownPlans, loadLoosePlans, remember} from '../plans/storage.js';
 import {dayText} from './days.js';
 import {classChoices, liveChoice, loadOffers, openOwnPlan} from './holding.js';
@@ -30,7 +31,7 @@ class TeachPage extends TeacherPage {
     const token = takeToken('key');
     const offering = loadOffers();
     try {
-      if (token) await postJson('/api/teacher/enter', {token});
+      if (token) await enterWithLink('/api/teacher/enter', {token}, this.i18n);
     } finally {
       [this.offers, this.readyCourses] = await Promise.all([offering, fetchJson('/api/course-files'), this.load()]);
     }
@@ -158,7 +159,8 @@ class TeachPage extends TeacherPage {
     const pasted = readPasted(text);
     if (!pasted) throw new Unreadable('teach-no-link', {});
     const {key, classes, plans, assisted} = pasted;
-    if (key) await postJson('/api/teacher/enter', {token: key});
+    if (key && !(await enterWithLink('/api/teacher/enter', {token: key}, this.i18n)))
+      throw new Unreadable('teach-link-kept', {});
     for (const {id, token} of assisted) await postJson(`/api/courses/${id}/enter`, {token});
     if (classes.length || plans.length) await postJson('/api/teacher/items', {classes, plans});
   }

@@ -3,6 +3,7 @@
 import {mountFields, readNewHomework} from '../assign/fields.js';
 import {postJson} from '../../core/api.js';
 import {load} from '../../learn/lesson/own.js';
+import {enterWithLink} from '../entering.js';
 import {mountCourses} from './courses.js';
 import {mountOffer, offerOwn} from './offer.js';
 import {attempt, byId, complain, mountPage, queryAll} from '../../pages/page.js';
@@ -22,8 +23,14 @@ async function enter() {
   if (arrived.url) return location.replace(arrived.url);
   ({ticket} = arrived);
   offer(arrived);
-  await mountCourses(ticket, async chosen => location.replace((await postJson('/api/lti/bind', chosen)).url), i18n);
+  await mountCourses(ticket, bind, i18n);
   await offerHomework(arrived.custom.skills?.split(',') ?? []);
+}
+
+/** @param {import('./courses.js').Chosen} chosen */
+async function bind(chosen) {
+  const bound = await enterWithLink('/api/lti/bind', chosen, i18n);
+  if (bound) location.replace(bound.url);
 }
 
 /** @param {{url: string, refused: {name: string, status: number}[]}} arrived */
