@@ -196,7 +196,7 @@ def test_a_registrars_file_becomes_personal_links(open_page: OpenPage, served: S
     file = {"name": "名单.csv", "mimeType": "text/csv", "buffer": REGISTRAR.replace(b"2026", b"2027")}
     page.locator("#roster [type=file]").set_input_files(file)
     page.get_by_label("姓名").select_option("unused")
-    expect(page.locator("#roster")).to_contain_text("Choose the column that contains the names.")
+    expect(page.locator("#roster")).to_contain_text("No column has names")
     page.get_by_label("姓名").select_option("name")
     press(page, "Import")
     expect(page.locator("#roster")).to_contain_text("2 students were added")

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 import unicodedata
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from itertools import pairwise
 
 import msgspec
@@ -15,7 +15,9 @@ from app.teach.courses.spreadsheets import Row, read_sheets
 from app.teach.courses.student_numbers import number_key
 from app.teach.courses.students import Student, name_key
 
-MARK = re.compile(r"[0-9]{1,5}([.,][0-9]+)?")
+MARK = re.compile(r"([0-9]{1,5}(?:[.,][0-9]+)?) ?(?:[分点點점]|pts?\.?|points?)?", re.IGNORECASE)
+NEARLY_A_MARK = re.compile(r"[-(<>]?[0-9]{1,3}([.,][0-9]+)? ?(/ ?[0-9]+|[-+*%?!)]+|\(.*\))?")
+"""Such as `54*`, `85%` or `17/20`. Only the teacher knows how many points that is."""
 MAX_QUOTED_ROWS, MAX_QUOTED_CHARS = 20, 60
 
 
@@ -23,14 +25,18 @@ class SheetColumn(msgspec.Struct, frozen=True):
     heading: str
     marks: dict[str, float]
     """By student."""
+    unread: dict[str, str]
+    """The students' other cells that are not empty."""
 
 
 class MarkSheet(msgspec.Struct, frozen=True):
     columns: list[SheetColumn]
-    """Those that have marks, from left to right."""
+    """Those that have marks or something like them, from left to right."""
     unmatched: list[str]
     """The first rows that name no student, several students, or one whom another row names too."""
     unmatched_count: int
+    other_sheets: list[str]
+    """The names of those that were not read, and are not empty."""
 
 
 class _Finder:
@@ -74,36 +80,49 @@ def _cell(row: Row, index: int | None) -> str:
 
 
 def _mark(cell: str) -> float | None:
+    found = MARK.fullmatch(unicodedata.normalize("NFKC", cell))
+    return round(float(found[1].replace(",", ".")), 2) if found else None
+
+
+def _is_like_a_mark(cell: str) -> bool:
     text = unicodedata.normalize("NFKC", cell)
-    return round(float(text.replace(",", ".")), 2) if MARK.fullmatch(text) else None
+    return bool(MARK.fullmatch(text) or NEARLY_A_MARK.fullmatch(text))
+
+
+def _column(heading: str, cells: Mapping[str, str]) -> SheetColumn:
+    """Return the column that has these students' cells."""
+    marks = {id: it for id, cell in cells.items() if (it := _mark(cell)) is not None}
+    unread = {id: cell[:MAX_QUOTED_CHARS] for id, cell in cells.items() if cell and id not in marks}
+    return SheetColumn(heading, marks, unread)
 
 
 def _split_off_mark(row: Row) -> Row:
     """In a line without separators, such as "Ada Lovelace 85", the mark is the last word."""
     *first, last = row
     name, _, mark = last.rpartition(" ")
-    return [*first, name, mark] if name and _mark(mark) is not None else row
+    return [*first, name, mark] if name and _is_like_a_mark(mark) else row
 
 
-def _joined_sections(tables: Sequence[list[Row]], students: Sequence[Student]) -> list[Row]:
-    """Return the rows of all sheets that are sections of the course. A sheet that mostly names the same
-    students again is another exam, and is left out."""
+def _sections(tables: Mapping[str, list[Row]], students: Sequence[Student]) -> Mapping[str, list[Row]]:
+    """Return the sheets that are sections of the course. A sheet that mostly names the same students again
+    is another exam, and is left out."""
     if len(tables) == 1:
-        return tables[0]
-    rows: list[Row] = []
+        return tables
+    sections = {}
     seen: set[str] = set()
-    for table in tables:
+    for name, table in tables.items():
         named = set(map(_Finder(students, table).student_of, table)) - {""}
         if len(named & seen) * 2 <= len(named):
-            rows += table
+            sections[name] = table
             seen |= named
-    return rows
+    return sections
 
 
 def read_mark_sheet(source: str | bytes, students: Sequence[Student], code_page: str = "") -> MarkSheet:
     """Read the marks from a text or a file. Raises Refused if it has none for these students."""
     sheets = read_sheets(source, code_page)
-    rows = _joined_sections(tables_of(sheets), students)
+    sections = _sections(tables_of(sheets), students)
+    rows = [row for table in sections.values() for row in table]
     if all(len(row) <= 2 for row in rows):
         rows = list(map(_split_off_mark, rows))
     finder = _Finder(students, rows)
@@ -111,18 +130,25 @@ def read_mark_sheet(source: str | bytes, students: Sequence[Student], code_page:
     counts = Counter(owners)
     matched = {id: row for id, row in zip(owners, rows, strict=True) if id and counts[id] == 1}
     first = next((index for index, id in enumerate(owners) if id), 0)
-    header = next((row for row in reversed(rows[:first]) if all(_mark(it) is None for it in row)), [])
+    above = [row for row in rows[:first] if not any(map(_is_like_a_mark, row))]
+    header = above[-1] if above else []
     columns = [
-        SheetColumn(_cell(header, index), marks)
+        _column(_cell(header, index), cells)
         for index in range(max(map(len, matched.values()), default=0))
-        if index != finder.number_column
-        and (marks := {id: it for id, row in matched.items() if (it := _mark(_cell(row, index))) is not None})
+        for cells in [{id: _cell(row, index) for id, row in matched.items()}]
+        if index != finder.number_column and any(map(_is_like_a_mark, cells.values()))
     ]
     if not columns:
         raise refusal_for(sheets, "marks-none")
+    headings = set(map(_quoted, above))
     unmatched = [
-        " ".join(filter(None, row))[:MAX_QUOTED_CHARS]
+        text
         for id, row in zip(owners, rows, strict=True)
-        if id not in matched and any(_mark(it) is not None for it in row)
+        if id not in matched and (text := _quoted(row)) not in headings
     ]
-    return MarkSheet(columns, unmatched[:MAX_QUOTED_ROWS], len(unmatched))
+    others = [it.name for it in sheets if it.name not in sections and any(map(any, it.rows))]
+    return MarkSheet(columns, unmatched[:MAX_QUOTED_ROWS], len(unmatched), others)
+
+
+def _quoted(row: Row) -> str:
+    return " ".join(filter(None, row))[:MAX_QUOTED_CHARS]

@@ -6,6 +6,7 @@ import re
 import unicodedata
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import pairwise
 from typing import Literal, NamedTuple
 
 import msgspec
@@ -27,6 +28,7 @@ from app.teach.courses.roster_columns import (
     kind_of,
 )
 from app.teach.courses.roster_status import WITHDRAWN, is_status_heading, other_statuses
+from app.teach.courses.roster_summaries import is_no_person
 from app.teach.courses.sheet_bounds import cell_name
 from app.teach.courses.spreadsheets import MAX_TITLE_ROWS, Row, Sheet, plain, read_sheets
 from app.teach.courses.student_numbers import as_integer, number_key
@@ -36,7 +38,6 @@ PREVIEW_ROWS, MAX_IDENTIFIER_CHARS = 5, 254
 MIN_NUMBERED_ROWS, MAX_UNNUMBERED_SHARE = 4, 0.1
 """Rows without a number are unticked if at least 4 rows have one, and at most one row or 10 % lack it."""
 NO_IDENTIFIER = re.compile(r"[-–—]+|#?N/A|#[A-Z/0]+[!?]|NaN|NULL")
-NOT_PEOPLE = re.compile(r"points possible|student, test|test student|totals?|[合总共]计.*", re.IGNORECASE)
 
 Reason = Literal[
     "", "title", "heading", "no-name", "no-number", "no-person", "repeated", "other-sheet", "chosen",
@@ -105,7 +106,8 @@ class _Block(NamedTuple):
 
     @property
     def cells(self) -> list[Row]:
-        return [row for _, row in self.rows]
+        """Return the rows that show what each column has, which a total does not."""
+        return [row for _, row in self.rows if not is_no_person(row)]
 
 
 def read_roster(
@@ -175,14 +177,24 @@ def _check_computed(sheets: Sequence[Sheet], blocks: Sequence[_Block]) -> None:
             raise Refused("sheet-uncomputed", cell=cell_name(block.sheet, *found[0]))
 
 
-def tables_of(sheets: Sequence[Sheet]) -> list[list[Row]]:
-    """Return the rows of the first sheet with a header, and of each later one with the same header. Without
-    any header, return those of the first sheet that is not empty."""
-    tables = [rows for sheet in sheets if (rows := [row for _, row in _filled_rows(sheet)])]
-    headers = [next(filter(_is_header, rows[:MAX_TITLE_ROWS]), None) for rows in tables]
-    if first := next(filter(None, headers), None):
-        return [rows for rows, header in zip(tables, headers, strict=True) if header == first]
-    return tables[:1]
+def tables_of(sheets: Sequence[Sheet]) -> dict[str, list[Row]]:
+    """Return by their names the first sheet with a header, and each later one with the same header. Without
+    any header, return the first sheet that is not empty. Lists side by side come one below the other."""
+    tables = {sheet.name: rows for sheet in sheets if (rows := [row for _, row in _filled_rows(sheet)])}
+    headers = {
+        name: rows[places[0]]
+        for name, rows in tables.items()
+        if (places := _header_places(rows[:MAX_TITLE_ROWS]))
+    }
+    if not headers:
+        return dict(list(tables.items())[:1])
+    first = next(iter(headers.values()))
+    bounds = list(pairwise([*block_starts(first, []), None]))
+    return {
+        name: [cells for left, right in bounds for row in tables[name] if any(cells := row[left:right])]
+        for name, header in headers.items()
+        if header == first
+    }
 
 
 # -- lists ---------------------------------------------------------------------------------------------------
@@ -221,6 +233,16 @@ def _is_header(row: Row) -> bool:
     return sum(map(bool, kinds)) > 1 or not any(is_number(cell) or EMAIL.fullmatch(cell) for cell in row)
 
 
+def _heads_identifiers(row: Row, below: Row) -> bool:
+    """Return whether the row is a header that names no column of names, such as `Student number, E-mail`."""
+    has_heading = any(kind_of(cell) and _is_identifier(cell_at(below, at)) for at, cell in enumerate(row))
+    return has_heading and not any(map(_is_identifier, row))
+
+
+def _is_identifier(cell: str) -> bool:
+    return bool(is_number(cell) or cell.isdecimal() or EMAIL.fullmatch(cell))
+
+
 def _has_only_a_role(row: Row, header: Row) -> bool:
     """Return whether all that looks like a heading in the row stands below "Role" or "Status"."""
     return all(is_status_heading(cell_at(header, at)) for at, cell in enumerate(row) if kind_of(cell))
@@ -229,8 +251,9 @@ def _has_only_a_role(row: Row, header: Row) -> bool:
 def _header_places(rows: Sequence[Row]) -> list[int]:
     """Return the rows that are headers. A cell such as "Student" that fills its column is a role."""
     found: list[int] = []
-    for at, row in enumerate(rows):
-        if _is_header(row) and not (found and _has_only_a_role(row, rows[found[-1]])):
+    for at, (row, below) in enumerate(pairwise([*rows, []])):
+        is_header = _is_header(row) or _heads_identifiers(row, below)
+        if is_header and not (found and _has_only_a_role(row, rows[found[-1]])):
             found.append(at)
     is_role = len(found) * 2 > len(rows) > 1
     return [at for at in found if not is_role or sum(map(bool, map(kind_of, rows[at]))) > 1]
@@ -265,33 +288,38 @@ def _side_by_side(sheet: str, heading: Numbered, rows: list[Numbered]) -> Iterat
 
 
 def _lines_of(block: _Block, columns: Columns) -> list[Line]:
-    """Return the lines. Where most have an identifier, those before and after them are no students."""
+    """Return the lines. Where most have an identifier, those before and after them are no students, and
+    neither are their repetitions, such as an unknown header on each page."""
     lines = [_line(block, at, row, columns) for at, row in block.rows]
     identified = [at for at, line in enumerate(lines) if _is_identified(line)]
     if not _mostly_identified(lines):
         return lines
+    outside = {tuple(it.cells) for it in (*lines[: identified[0]], *lines[identified[-1] + 1 :])}
     return [
-        line if line.reason or identified[0] <= at <= identified[-1] else replace(line, reason="no-number")
-        for at, line in enumerate(lines)
+        replace(it, reason=it.reason or "no-number") if tuple(it.cells) in outside else it for it in lines
     ]
 
 
 def _is_identified(line: Line) -> bool:
     it = line.entry
-    return bool(it and (is_number(it.number) or it.number.isdecimal() or it.email or it.login))
+    return bool(
+        it and line.reason != "no-person" and (_is_identifier(it.number) or "@" in it.email or it.login)
+    )
 
 
 def _mostly_identified(lines: Sequence[Line]) -> bool:
-    return sum(map(_is_identified, lines)) * 2 > sum(bool(line.entry) for line in lines)
+    return sum(map(_is_identified, lines)) * 2 > sum(
+        bool(it.entry) and it.reason != "no-person" for it in lines
+    )
 
 
 def _line(block: _Block, at: int, row: Row, columns: Columns) -> Line:
     entry = _entry(row, columns)
     if ROUNDED.fullmatch(entry.number):
         raise Refused("roster-rounded", row=at, value=entry.number)
-    if not entry.name or not (entry.has_identifier or any(map(str.isalpha, entry.name))):
+    if (columns.name and not entry.name) or not (entry.has_identifier or any(map(str.isalpha, entry.name))):
         return Line(block.sheet, at, row, "no-name", None, block.left)
-    reason: Reason = "no-person" if NOT_PEOPLE.fullmatch(entry.name) else ""
+    reason: Reason = "no-person" if is_no_person(row, entry.name) else ""
     return Line(block.sheet, at, row, reason, entry, block.left)
 
 

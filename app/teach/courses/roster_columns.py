@@ -43,7 +43,7 @@ WORDS = re.compile(r"[^\d@]+")
 
 class Columns(msgspec.Struct, frozen=True):
     name: Sequence[int]
-    """The columns that make the name, in their order."""
+    """The columns that make the name, in their order. A roster with identifiers may have none."""
     number: int | None = None
     email: int | None = None
     login: int | None = None
@@ -86,13 +86,14 @@ def columns_of(header: Row, rows: Sequence[Row]) -> Columns:
 
     guessed = _columns_by_content(rows)
     name = _name_columns(header, rows)
+    identifying = places("number", "id", "email", "login")
     number, email = first("number", "id"), first("email")
     if number is None and not any(kind_of(it) in ("number", "id") for it in header):
         number = guessed.number if guessed.number not in (*name, first("login")) else None
     is_canvas = any(heading.startswith("SIS ") for heading in header)
     return Columns(
-        name or guessed.name, number, guessed.email if email is None else email, first("login"),
-        first("id") if is_canvas else None,
+        name or [at for at in guessed.name if at not in identifying], number,
+        guessed.email if email is None else email, first("login"), first("id") if is_canvas else None,
     )  # fmt: skip
 
 
@@ -148,6 +149,9 @@ def _columns_by_content(rows: Sequence[Row]) -> Columns:
         return counts.index(max(counts)) if max(counts) * 2 > len(rows) else None
 
     rounded = (at for row in rows for at, cell in enumerate(row) if ROUNDED.fullmatch(as_integer(cell)))
+    number, email = next(rounded, best(numbers)), best(emails)
+    if (number, email) != (None, None) and max(words) * 2 < len(rows):
+        return Columns(_other_names(rows, {number, email}), number, email)
     name = [words.index(max(words))]
     neighbours = [
         at for at in (name[0] + 1, name[0] - 1) if 0 <= at < len(words) and words[at] * 2 > len(rows)
@@ -155,7 +159,16 @@ def _columns_by_content(rows: Sequence[Row]) -> Columns:
     for other in neighbours[:1]:
         if _has_single_words(rows, name[0]) or (_has_single_words(rows, other) and len(words) == 2):
             name = sorted([*name, other])
-    return Columns(name, next(rounded, best(numbers)), best(emails))
+    return Columns(name, number, email)
+
+
+def _other_names(rows: Sequence[Row], identifying: set[int | None]) -> list[int]:
+    """Return the column of names that have digits, such as "Guest 7", if there is one."""
+    for at in range(max(map(len, rows))):
+        cells = {cell for row in rows if any(map(str.isalpha, cell := cell_at(row, at)))}
+        if at not in identifying and len(cells) * 2 > len(rows):
+            return [at]
+    return []
 
 
 def _has_single_words(rows: Sequence[Row], at: int) -> bool:

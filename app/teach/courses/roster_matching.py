@@ -11,7 +11,7 @@ from app.teach.courses.course import new_id
 from app.teach.courses.roster import Entry
 from app.teach.courses.roster_columns import ROUNDED, is_number
 from app.teach.courses.student_numbers import number_key
-from app.teach.courses.students import Student, name_key
+from app.teach.courses.students import MAX_NAME_CHARS, Student, name_key
 
 Person = Entry | Student
 Key = Callable[[Person], str]
@@ -112,7 +112,7 @@ def _number_length(it: Person) -> int:
 
 def _corrected(student: Student, entry: Entry) -> Student:
     """Return the student with the roster's values. An empty cell, or a number without its zeros, changes
-    nothing."""
+    nothing. A student without a name is called by an identifier."""
     values = {field: value for field, value in asdict(entry).items() if value}
     if (
         _number(entry)
@@ -120,4 +120,5 @@ def _corrected(student: Student, entry: Entry) -> Student:
         and _number_length(entry) < _number_length(student)
     ):
         del values["number"]
-    return replace(student, **values)
+    student = replace(student, **values)
+    return replace(student, name=student.name or student.first_identifier[:MAX_NAME_CHARS])

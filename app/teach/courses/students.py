@@ -45,6 +45,17 @@ class Student(msgspec.Struct, frozen=True):
     canvas_id: str = ""
     """These three come only from the roster. Files of marks name the student by them."""
 
+    @property
+    def first_identifier(self) -> str:
+        return self.number or self.email or self.login or self.canvas_id
+
+    @property
+    def has_name(self) -> bool:
+        """False if an identifier stands for the name, because the roster had no names."""
+        return self.name not in (
+            it[:MAX_NAME_CHARS] for it in (self.number, self.email, self.login, self.canvas_id)
+        )
+
 
 def new_student(name: str, number: str = "", listed: int = 0, joined: int = 0) -> Student:
     """Return a student who is not stored yet. Raises Refused without a name."""
@@ -220,6 +231,9 @@ def merge(db: Database, course: str, other: Student, into: Student) -> Student:
     identifiers = ("number", "email", "login", "canvas_id")
     merged = replace(
         official, id=into.id, **{it: getattr(official, it) or getattr(other, it) for it in identifiers}
+    )
+    merged = replace(
+        merged, name=next((it.name for it in (official, other, into) if it.has_name), merged.name)
     )
     change_student(db, course, merged)
     db.write("DELETE FROM course_student WHERE course = ? AND id = ?", course, other.id)

@@ -42,7 +42,7 @@ QR_BATCH = 200
 
 
 class RosterColumns(Strict):
-    name: Annotated[list[Column], Field(min_length=1, max_length=4, description="Given name first; from 0.")]
+    name: Annotated[list[Column], Field(max_length=4, description="Given name first; from 0.")]
     number: Column | None = None
     email: Column | None = None
 

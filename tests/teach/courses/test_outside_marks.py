@@ -47,6 +47,36 @@ def test_each_section_may_have_a_sheet_and_another_exam_is_not_mixed_in():
     }
     sheet = read_mark_sheet(workbook(sheets), STUDENTS)
     assert [it.marks for it in sheet.columns] == [{"ada": 85, "alan": 60}]
+    assert sheet.other_sheets == ["A again"]
+
+
+@pytest.mark.parametrize("form", ["{},{}", "{} {}", "{}\t{}"])
+@pytest.mark.parametrize("cell", ["54*", "absent", "17/20", "85%", "缺考", "-3", "#DIV/0!"])
+def test_a_cell_that_is_no_number_is_listed(form, cell):
+    rows = [("Ada Lovelace", "88"), ("Alan Turing", cell), ("李四", "85分")]
+    sheet = read_mark_sheet("\n".join(form.format(*it) for it in rows), STUDENTS)
+    assert sheet.columns[-1].marks == {"ada": 88, "li": 85}
+    assert sheet.columns[-1].unread == {"alan": cell} or sheet.unmatched == [f"Alan Turing {cell}"]
+
+
+def test_a_column_of_unread_marks_is_not_passed_over_for_another():
+    sheet = read_mark_sheet("No.,Name,Exam,Date\n1,Ada Lovelace,88%,2026-09-01\n2,Alan Turing,54%,", STUDENTS)
+    last = sheet.columns[-1]
+    assert (last.heading, last.marks, last.unread) == ("Exam", {}, {"ada": "88%", "alan": "54%"})
+
+
+def test_every_row_that_gives_nobody_a_mark_is_listed():
+    text = "Exam\nName,Mark\nNobody,54*\nAda Lovelace,88\nName,Mark\n张三,absent\nAverage,88"
+    sheet = read_mark_sheet(text, STUDENTS)
+    assert (sheet.columns[0].heading, sheet.unmatched) == (
+        "Mark",
+        ["Nobody 54*", "张三 absent", "Average 88"],
+    )
+
+
+def test_in_lists_side_by_side_each_has_the_own_mark():
+    sheet = read_mark_sheet("Name,Mark,Name,Mark\nAda Lovelace,88,Alan Turing,54\n李四,60,,", STUDENTS)
+    assert [it.marks for it in sheet.columns] == [{"ada": 88, "alan": 54, "li": 60}]
 
 
 @pytest.mark.parametrize("text", ["", "85\n60", "Ada Lovelace\nAlan Turing", "Nobody,5"])
@@ -70,7 +100,7 @@ def test_a_column_is_in_the_table_and_its_downloads_but_in_no_total(served):
     before = lines()
     data = base64.b64encode(workbook({"Exam": [["ID", "Q1", "Sum"], [2601, 3, 85.25]]}, 0, 0)).decode()
     columns = term.post("/mark-sheet", 200, data=data)["columns"]
-    assert columns == [{"heading": "Q1", "marks": {ada.id: 3}}, {"heading": "Sum", "marks": {ada.id: 85.25}}]
+    assert [(it["heading"], it["marks"]) for it in columns] == [("Q1", {ada.id: 3}), ("Sum", {ada.id: 85.25})]
     path = "/columns/" + term.post("/columns", 201, title="Exam", of=90, marks=columns[1]["marks"])["id"]
     term.post(path, title="Exam", of=90, marks={twin.id: 40})
     assert lines() == [a + b for a, b in zip(before, (",Exam (of 90)", ",85.25", ",", ",40"), strict=True)]

@@ -300,3 +300,60 @@ def test_a_heading_can_be_the_status(heading, taking, other):
     roster = read_roster("\n".join(rows))
     assert [it.name for it in roster.entries] == ["Ada"]
     assert [it.status for it in roster.lines[2:]] == [f"{heading}: {other}"] * 2
+
+
+NAMELESS = {
+    "numbers and e-mails": ("Student number,E-mail", "{number},s{n}@example.edu"),
+    "without a header": ("", "s{n}@example.edu;{number}"),
+    "unknown headings": ("Opiskelijanumero,Sähköposti", "{number},s{n}@example.edu"),
+    "counted rows and a programme": ("序号,学号,邮箱,专业", "{n},{number},s{n}@example.edu,计算机"),
+    "user names": ("Username,ID number", "user{given},{number}"),
+    "only numbers": ("学号", "{number}"),
+    "only numbers below two words": ("Student number", "{number}"),
+}
+
+
+@for_each("form", NAMELESS)
+def test_without_names_students_are_called_by_their_numbers(form):
+    head, row = NAMELESS[form]
+    roster = read_roster(lines(row, LATIN, head, "Total"))
+    assert [(it.name, it.number) for _, it in changes_by(roster.entries, [])] == [(n, n) for _, n in LATIN]
+
+
+def test_a_roster_without_names_keeps_those_that_are_known():
+    roster = read_roster("Student number,E-mail\n0026001,ada@example.edu\n0026002,jose@example.edu")
+    known = [Student("ada", "Ada Lovelace", "0026001", 1)]
+    (_, ada), (_, new) = changes_by(roster.entries, known)
+    assert (ada.id, ada.name, ada.email, new.name) == ("ada", "Ada Lovelace", "ada@example.edu", "0026002")
+
+
+SUMMARIES = [
+    "Total", "Total,3", "3,Total", "Total:,3", ",Total: 3 students", "Total,3 students", "Grand total,,",
+    "78006,TOTAL", "Average,71.5", "Class average,,71.5", "Mean,70", "Number of students,3", "合计,3",
+    "合 计,3人", "共 3 人,", "平均分,71", "總計,3", "합계,3", "Итого,3", "Gesamt,3", "Summe:,3",
+]  # fmt: skip
+
+
+@for_each("foot", SUMMARIES)
+def test_a_summary_is_no_student(foot):
+    for head, form in [
+        ("Student ID,Name", "{number},{name}"),
+        ("Name,ID", "{name},{n}"),
+        ("", "{name},{number}"),
+        ("First name,Last name", "{given},{family}"),
+        ("Name", "{name}"),
+    ]:
+        roster = read_roster(lines(form, LATIN, head, foot))
+        assert [it.name for it in roster.entries] == [name for name, _ in LATIN], head
+
+
+def test_names_that_look_like_headings_or_summaries_stay():
+    assert len(read_roster("Max\nSid\nMin\nTotaro\n共田").entries) == 5
+    assert len(read_roster("First name,Last name\nSum,Wong\nSid,Mean").entries) == 2
+    assert len(read_roster("Name,ID\nSum,2026001\nMean,2026002").entries) == 2
+
+
+def test_an_unknown_header_on_each_page_is_no_student():
+    head, form = "Nimi,Numerot,Sähköposti", "{name},{number},{number}@example.edu"
+    roster = read_roster(lines(form, LATIN[:2], head) + lines(form, LATIN[2:], head))
+    assert [it.name for it in roster.entries] == [name for name, _ in LATIN]

@@ -11,6 +11,8 @@ import {sourceOf} from './roster.js';
 /** @import {CoursePage} from './lead-main.js' */
 /** @import {MarkSheet, OutsideColumn, Student} from './wire.js' */
 
+const MAX_LISTED = 20;
+
 /** @param {CoursePage} page @param {OutsideColumn|null} column null for a new one */
 export function editColumn(page, column) {
   const editor = new ColumnEditor(page, column);
@@ -44,6 +46,11 @@ class ColumnEditor {
 
   get imported() {
     return this.sheet?.columns[this.source].marks ?? {};
+  }
+
+  /** The cells of the sheet's column that are no numbers, by student. */
+  get unread() {
+    return this.sheet?.columns[this.source].unread ?? {};
   }
 
   get isChanged() {
@@ -128,20 +135,31 @@ class ColumnEditor {
 
   /** @param {Student} student */
   row({id, name, number}) {
-    return html`<li><label class="tc-item"><span>${name} <small>${number}</small></span>
+    const text = this.unread[id];
+    return html`<li><label class="tc-item"><span>${name} <small>${number}</small> ${text ? html`<b>${this.page.t('teach.outside.cell', {text})}</b>` : nothing}</span>
       <input class="tc-points" inputmode="decimal" autocomplete="off" .value=${live(this.textOf(id))} @input=${onValue(text => this.typed.set(id, text))}></label></li>`;
   }
 
   /** @param {MarkSheet} sheet */
-  report({columns, unmatched, unmatched_count: count}) {
-    const {t} = this.page;
+  report({columns, unmatched, unmatched_count: count, other_sheets: sheets}) {
+    const {t, i18n, marks} = this.page;
+    const unread = marks.students.filter(({id}) => id in this.unread).map(it => `${it.name} “${this.unread[it.id]}”`);
+    const sentences = [
+      t('teach.outside.found', {count: Object.keys(this.imported).length}),
+      unread.length && t('teach.outside.unread', {count: unread.length, cells: shortList(unread)}),
+      count && t('teach.outside.unmatched', {count, rows: shortList(unmatched, count)}),
+      sheets.length && t('teach.outside.sheets', {count: sheets.length, names: sheets.join(i18n.comma)}),
+    ];
     const option = (/** @type {{heading: string}} */ {heading}, /** @type {number} */ i) =>
       html`<option value=${i} .selected=${live(i === this.source)}>${heading || t('teach.roster.column', {n: i + 1})}</option>`;
-    return html`<div class="tc-notice tc-calm"><p data-announce>${t('teach.outside.found', {count: Object.keys(this.imported).length})}
-        ${count ? t('teach.outside.unmatched', {count, rows: unmatched.join('; ')}) : nothing}</p>
+    return html`<div class="tc-notice tc-calm"><div class="tc-stack" data-announce>${sentences.filter(Boolean).map(it => html`<p>${it}</p>`)}</div>
       ${columns.length > 1 ? html`<label class="tc-field">${t('teach.outside.source')}<select @change=${onValue(i => this.take(Number(i)))}>${columns.map(option)}</select></label>` : nothing}</div>`;
   }
 }
+
+/** @param {string[]} items @param {number} count of all, if `items` are only the first */
+const shortList = (items, count = items.length) =>
+  items.slice(0, MAX_LISTED).join('; ') + (count > MAX_LISTED ? '; …' : '');
 
 /** As in a spreadsheet, Enter goes to the next student. After the last one it saves. @param {KeyboardEvent} e */
 function nextOnEnter(e) {

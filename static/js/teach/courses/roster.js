@@ -32,6 +32,9 @@ function columnsOf(uses) {
   };
 }
 
+/** @param {RosterColumns} columns */
+const identifies = ({name, number, email}) => name.length > 0 || (number ?? email) !== null;
+
 /** What a column is if nothing is chosen for it. The server keeps two by their headings. @param {RosterColumns} columns @param {number} i */
 const defaultUse = ({login, canvas_id}, i) => (i === login ? 'login' : i === canvas_id ? 'canvas-id' : 'unused');
 
@@ -89,8 +92,8 @@ export class RosterImport {
     const request = async () => {
       read.preview = await this.send(read, false);
     };
-    // Between two choices there may be no column for the name, which is no mistake yet.
-    if (columns.name.length && (await page.run(request, 'roster'))) return;
+    // Between two choices there may be no column that tells who is who, which is no mistake yet.
+    if (identifies(columns) && (await page.run(request, 'roster'))) return;
     read.preview = {...read.preview, columns: {...read.preview.columns, ...columns}, students: [], skipped: 0};
     page.draw();
   }
@@ -165,6 +168,7 @@ export class RosterImport {
     const {added, corrected} = countChanges(students);
     const found = [
       t('teach.roster.found', {count: students.length, new: added}),
+      columns.name.length ? '' : t('teach.roster.nameless'),
       corrected ? t('teach.roster.corrected', {count: corrected}) : '',
       skipped ? t('teach.roster.skipped', {count: skipped}) : '',
     ];
