@@ -3,9 +3,11 @@
 import pytest
 from playwright.sync_api import expect
 
+from app.teach.classes.watched import experiments_of
 from tests.browser.desk import begin, main_button, press, text
 from tests.browser.held import crash, on_lesson
 from tests.browser.pages import large_button, show_me
+from tests.serving import wait_until
 
 NOTE_LABELS = """
   window.labels = [];
@@ -42,6 +44,23 @@ def test_a_claim_is_told_before_the_way_back_is_offered(lead):
     assert labels_until(lead, NEXT) == [BACK, COMING, NEXT]
     lead.reload()
     assert set(labels_until(lead, NEXT)) <= {COMING, NEXT}
+
+
+def test_students_find_a_claim_that_was_shown_to_its_end(open_page, served):
+    held = on_lesson(open_page, served, "raft-election")
+    begin(held)
+    go_live(held.lead, "2PC")
+    for name, sentences in (("2pc-blocking", 2), ("2pc-veto", 5)):
+        show_me(held.lead, name).click()
+        for told in range(1, sentences + 1):
+            if told > 1:
+                held.lead.keyboard.press("PageDown")
+            expect(held.lead.locator(".trail-marks .told")).to_have_count(told)
+            expect(main_button(held.lead)).to_have_text(BACK if told == 5 else NEXT)
+    wait_until(lambda: held.session.state.watched)
+    assert experiments_of(held.session.state) == [
+        {"title": {"en": "One no vetoes", "zh": "一票否决"}, "link": "/show/2pc-veto", "isOther": False}
+    ]
 
 
 def test_a_detours_story_goes_on_after_a_reload(lead):

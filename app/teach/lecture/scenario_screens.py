@@ -3,20 +3,26 @@ because a scenario's sentence is written for the moment at which it is said."""
 
 from __future__ import annotations
 
+from contextlib import suppress
 from functools import lru_cache
 from itertools import pairwise
 
 from app.learn.lessons.runner import Moment
 from app.rooms.branch import Branch
 from app.rooms.room import Room
+from app.sim.errors import Refused
 from app.sim.events import Said
 from app.sim.expectations import end_of
 from app.sim.previews import MOST_PLAYED
+from app.sim.scenario import shipped_files
 from app.sim.show_me import Claim, claims
 from app.sim.timeline import Timeline
+from app.teach.classes.events import LEAD, Watched
 from app.teach.classes.plan import ScenarioPart
 from app.teach.classes.screen import TREE, Clip, Kind, Screen, tab_content
+from app.teach.classes.session import Session
 from app.teach.lecture.part_rooms import scenario_of
+from app.texts import LANGS
 
 MAX_PRESS_SECONDS = 3
 """The longest that a class waits for the next sentence. A longer stretch of the run is played faster."""
@@ -81,6 +87,21 @@ def play_scenario(room: Room, clip: Clip) -> None:
     room.show_branch(branch)
     if branch.timeline.time <= clip.end:
         room.go_on([], clip.last_seq or 0, clip.end)
+
+
+def note_if_watched(session: Session, part: ScenarioPart, screen: Screen) -> None:
+    """List a shipped scenario for the students, if this is its last screen."""
+    name = part.scenario
+    if (
+        part.toml
+        or name not in shipped_files()
+        or screen.id != scenario_screens(screen.part, part, {})[-1].id
+    ):
+        return
+    title = scenario_of(part).title
+    link = claims()[name].address if name in claims() else f"/open?scenario={name}"
+    with suppress(Refused):  # the list is full, which must not stop the class
+        session.say(LEAD, Watched(link, {lang: title[lang] for lang in LANGS}, link))
 
 
 def _can_play(line: Timeline, clip: Clip) -> bool:

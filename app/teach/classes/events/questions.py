@@ -22,7 +22,7 @@ from app.teach.classes.wording import (
 )
 
 MAX_LINK_CHARS = 20_000
-Link = Annotated[str, msgspec.Meta(max_length=MAX_LINK_CHARS, pattern=r"^(/open[?#][!-~]+)?\Z")]
+Link = Annotated[str, msgspec.Meta(max_length=MAX_LINK_CHARS, pattern=r"^(/open[?#][!-~]+|/show/[\w-]+)?\Z")]
 Timeout = Annotated[str, msgspec.Meta(max_length=200, pattern=r"^(timeout [\w-]+ [\w:.-]+( on [\w-]+)?)?\Z")]
 
 

@@ -1,5 +1,6 @@
 /** The desk tells the server of every story that the class has seen to its end. Students find them afterwards (home.js). */
 
+import {claimAddress, claimOnStage} from '../../core/claims.js';
 import {isOtherEnding} from './endings.js';
 import {recordOfStory} from './story-link.js';
 
@@ -21,7 +22,8 @@ export class Watched {
     const isOfClass = !ctx.store.isPrivate && !model.everybody.plays && !model.everybody.waits;
     if (!origin?.actions.length || isPreparing || !beat || !isOfClass || !ctx.store.event(origin.after))
       return undefined;
-    const story = `${model.everybody.plan?.at ?? 0} ${this.predicting.story}`;
+    // Two claims can begin alike, so the same action at the same moment is another story in another live cluster.
+    const story = `${model.everybody.plan?.at ?? ctx.store.room.id} ${this.predicting.story}`;
     if (story !== this.current?.story) {
       const record = recordOfStory(this.desk, origin).catch(() => ({title: {}, link: ''})); // offline: the class goes on
       this.current = {story, record, isReported: false};
@@ -29,9 +31,22 @@ export class Watched {
     return this.current.record;
   }
 
+  /** The title and link of the claim of *Show me…* whose own sentences are being told, or undefined. Its link names its story,
+   * as on the server, which reports a claim of the plan (scenario_screens.py). */
+  get claimRecord() {
+    const {store, playhead} = this.desk.ctx;
+    const {origin, isPreparing} = playhead.roomPlayer ?? {};
+    const name = this.desk.model.everybody.isLive && !store.isPrivate && claimOnStage(store);
+    if (!name || !origin || origin.since || origin.actions.length || isPreparing) return undefined;
+    const link = claimAddress(name);
+    if (link !== this.current?.story)
+      this.current = {story: link, record: Promise.resolve({title: store.room.title, link}), isReported: false};
+    return this.current.record;
+  }
+
   async follow() {
     const {line, model} = this.desk;
-    if (model.everybody.ended || !this.record) return;
+    if (model.everybody.ended || !(this.record ?? this.claimRecord)) return;
     const {current, predicting} = this;
     if (!current || current.isReported || !predicting.isAtEnd || line.state !== 'open') return;
     current.isReported = true;
