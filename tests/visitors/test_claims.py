@@ -170,3 +170,16 @@ def test_a_page_that_comes_after_the_last_sentence_does_not_tell_the_claim_again
     visitor.look_for(10)
     assert visitor.said
     assert plain(sentences_of(claim)[0]) not in map(plain, visitor.said)
+
+
+@pytest.mark.ci
+def test_a_latecomer_sees_that_a_claim_has_been_changed(browser: Browser) -> None:
+    """Its page says what the crash has led to, and does not introduce a script that has ended."""
+    claim = claims()["2pc-blocking"]
+    room = make_room(claim.scenario.config)
+    room.tree.current.timeline.advance(51_000)
+    room.command("crash n2", None)
+    room.tree.current.playing = False
+    late = Visitor(room, browser, "2pc", drives=False)
+    late.look_for(3)
+    assert plain(late.said[0]).startswith(plain("n1 is waiting for n2"))

@@ -8,7 +8,7 @@ import pytest
 
 from app.rooms.hub import LIVE
 from app.sim.show_me import claims
-from app.teach.classes.events import Solve
+from app.teach.classes.events import LEAD, HandOver, Solve
 from app.teach.classes.plan import SlidePart, ready_groups, ready_plans
 from tests.serving import serving
 from tests.teach.classes.held import Browser, Class
@@ -63,6 +63,17 @@ async def test_the_leads_own_question_comes_back_and_one_on_the_live_cluster_doe
     await world.say(world.desk, "ask", **POLL | {"text": "And now?"})
     await world.press("return")
     assert (world.state.question.text, world.state.question.phase) == ("Too fast?", "open")
+
+
+@held_on(CHALLENGE, SLIDE)
+async def test_a_student_stops_driving_when_the_class_returns_to_its_plan(world):
+    await world.press()
+    for leave in (lambda: world.press("live", "raft"), lambda: world.improvise("crash n4")):
+        await leave()
+        world.session.say(LEAD, HandOver("p1"))
+        assert world.session.room.audience.class_driver == "p1"
+        await world.press("return")
+        assert (world.state.driver, world.session.room.audience.class_driver) == ("", LEAD)
 
 
 @held_on(CHALLENGE, SLIDE)
