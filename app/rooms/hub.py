@@ -21,7 +21,6 @@ from app.rooms.persistence import StoredBranch, forget_room
 from app.rooms.record import Record
 from app.rooms.recovery import RecoveredRoom, is_untouched, old_rooms, recover_room
 from app.rooms.room import Room
-from app.rooms.shares import Shares
 from app.settings import Settings
 from app.sim.config import ClusterConfig
 from app.sim.errors import Refused
@@ -60,9 +59,6 @@ class Hub:
         self._one_at_a_time = asyncio.Semaphore(1)
         self._database: Database | None = None
         self._tidied_at = 0.0
-        self._touched_rooms = 0
-        """Sleeping rooms that hold somebody's work, when they were last counted."""
-        self.shares = Shares()
         per_minute = settings.rooms_per_minute
         self._new_rooms = Buckets(per_minute / 60, max(1, int(per_minute)))
         shipped = SHIPPED_ROOMS_FACTOR * per_minute
@@ -159,16 +155,13 @@ class Hub:
             raise Refused("too-many-nodes", nodes=len(config.nodes), limit=self.settings.max_nodes)
 
     def check_new_room(self, address: str, budget: Budget = "rooms") -> None:
-        """Refuse an address that makes more rooms a minute than it may, and a visitor's room that could not
-        be stored. Each `budget` counts separately, because a teacher shares an address with the students."""
+        """Refuse an address that makes more rooms a minute than it may. Each `budget` counts separately,
+        because a teacher shares an address with the students."""
         buckets, factor = (
             (self._shipped_rooms, SHIPPED_ROOMS_FACTOR) if budget == "shipped" else (self._new_rooms, 1)
         )
         if not buckets.bucket_of(f"{budget} {address}").take():
             raise Refused("too-many-new-rooms", limit=int(factor * self.settings.rooms_per_minute))
-        if budget in ("rooms", "shipped"):
-            limit = self.settings.max_kept_rooms
-            self.shares.take(address, Refused("too-many-rooms", limit=limit), self._touched_rooms, limit)
 
     def may_drive(self, room: Room, token: str | None, address: str) -> bool:
         """Return whether that token drives that room. An address from which many wrong ones came may not try
@@ -274,9 +267,7 @@ class Hub:
                 forget_room(self._database.of(id), id)
 
     async def _old_rooms(self, database: Database, awake: Iterable[str], since: float) -> list[str]:
-        limit = self.settings.max_kept_rooms
-        old, self._touched_rooms = await old_rooms(database, [LIVE, *awake], since, limit)
-        return old
+        return await old_rooms(database, [LIVE, *awake], since, self.settings.max_kept_rooms)
 
     def _sleep(self, room: Room) -> None:
         """Close a room that nobody uses. Where there is a database, it can come back."""

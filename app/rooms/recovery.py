@@ -112,8 +112,8 @@ async def read_room(database: Database, id: str) -> StoredRoom | None:
     )
 
 
-async def old_rooms(database: Database, awake: list[str], since: float, most: int) -> tuple[list[str], int]:
-    """Return the sleeping rooms to delete, and how many stay because they hold somebody's work.
+async def old_rooms(database: Database, awake: list[str], since: float, most: int) -> list[str]:
+    """Return the sleeping rooms to delete.
 
     A room goes if it has not been used since then, or if it is untouched and more than `most` sleep. The
     rooms of classes stay, and are not counted. `awake` must not be empty.
@@ -129,7 +129,7 @@ async def old_rooms(database: Database, awake: list[str], since: float, most: in
         f"SELECT id {recent} AND NOT {IS_TOUCHED} ORDER BY used DESC LIMIT {NO_LIMIT} OFFSET ?",
         *(*awake, since, max(0, most - touched)),
     )
-    return [id for (id,) in expired + surplus], touched
+    return [id for (id,) in expired + surplus]
 
 
 async def is_untouched(database: Database, id: str) -> bool:

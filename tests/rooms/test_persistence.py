@@ -382,7 +382,7 @@ async def test_what_is_old_and_too_many_is_forgotten(tmp_path: Path) -> None:
             await second.hub.find(rooms[4])
 
 
-async def test_at_the_limit_untouched_rooms_go_and_then_the_newcomer_is_refused(tmp_path: Path) -> None:
+async def test_at_the_limit_only_untouched_rooms_go(tmp_path: Path) -> None:
     async with server(tmp_path / "q.db") as first:
         used = [first.make() for _ in range(3)]
         for room in used:
@@ -392,9 +392,6 @@ async def test_at_the_limit_untouched_rooms_go_and_then_the_newcomer_is_refused(
     async with server(tmp_path / "q.db", max_kept_rooms=2) as second:
         await second.hub._tidying
         assert await stored_rooms(second.database) == {room.id for room in used}
-        with pytest.raises(Refused, match="full"):
-            second.hub.check_new_room("192.0.2.1")
-        second.hub.check_new_room("192.0.2.1", "classes")
 
 
 # -- what cannot be computed again ------------------------------------------------------------------

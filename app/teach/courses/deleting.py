@@ -39,16 +39,22 @@ OF_STUDENTS = (
     "course_merge",
 )
 """The tables with a column `student`."""
+WITH_NAMES = ("course_student", "lti_learner", "lti_mark")
 OF_COURSES = ("course_student", "course_assignment", "course_term", "course_column", "lti_course", "lti_link")
 
 
-async def delete_course(db: Database, classes: Classes, course: str) -> None:
+def drop_course(db: Database, course: str) -> None:
+    """Delete the rows of a course, and note its classes for `erase_from_classes`."""
     note = "INSERT INTO class_erasure SELECT id, '' FROM class WHERE course = ? ON CONFLICT DO NOTHING"
     db.write(note, course)
     for table in (*OF_STUDENTS, *OF_COURSES):
         db.write(f"DELETE FROM {table} WHERE course = ?", course)
     db.write("DELETE FROM course WHERE id = ?", course)
-    await keep(db, db.purge("course_student", "lti_learner", "lti_mark"))
+
+
+async def delete_course(db: Database, classes: Classes, course: str) -> None:
+    drop_course(db, course)
+    await keep(db, db.purge(*WITH_NAMES))
     await erase_from_classes(db, classes)
 
 
@@ -66,7 +72,7 @@ async def delete_student(db: Database, classes: Classes, course: str, student: s
     for table in OF_STUDENTS:
         db.write(f"DELETE FROM {table} WHERE course = ? AND student = ?", course, student)
     db.write("DELETE FROM course_student WHERE course = ? AND id = ?", course, student)
-    await keep(db, db.purge("course_student", "lti_learner", "lti_mark"))
+    await keep(db, db.purge(*WITH_NAMES))
     await erase_from_classes(db, classes)
 
 

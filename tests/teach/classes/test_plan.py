@@ -270,7 +270,7 @@ def test_a_room_lives_as_long_as_the_class_that_needs_it(tmp_path: Path) -> None
         rooms = set(session.state.progress.rooms.values())
         assert second.work(left()) == rooms
         second.work(second.classes.forget(session))
-        assert set(second.work(old_rooms(second.database, ["live"], 1e12, 9))[0]) == rooms
+        assert set(second.work(old_rooms(second.database, ["live"], 1e12, 9))) == rooms
 
 
 def test_whoever_opens_a_class_early_is_not_late() -> None:
