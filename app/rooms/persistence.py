@@ -6,28 +6,29 @@ will be, so whoever comes back after a crash has seen a beginning of what is bro
 
 From time to time the branch itself is written down, as a keyframe, so that it is back soon. Its commands stay
 as long as a link could hold them all; then those before the last keyframe but one are forgotten. A keyframe
-counts once it has been read back and compared with the branch.
+counts once it has been read back and compared with the branch. For a large one that is a job in a thread.
 """
 
 from __future__ import annotations
 
+import asyncio
 import json
 import logging
 import time
-from collections.abc import Callable
+from bisect import bisect_left
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 
 from msgspec.json import encode
 
 from app.rooms.actions import Actions, count_shared
 from app.rooms.branch import Branch
+from app.rooms.frozen_keyframe import FrozenKeyframe
 from app.rooms.record import Record
 from app.rooms.tree import SPARE
 from app.rooms.write_barrier import WriteBarrier
-from app.sim.excerpts import cut_excerpts
-from app.sim.keyframe import Unreadable, check, freeze, with_excerpts
 from app.sim.simulation import Simulation
-from app.sim.timeline import weight_of
+from app.sim.timeline import Journal, Timeline, weight_of
 from app.storage.database import Database, Value
 
 log = logging.getLogger("quorumscope.rooms")
@@ -44,6 +45,8 @@ LINKED = 2_000_000
 """Bytes of a whole journal that are kept for the sake of links: no larger one is opened."""
 SHARE = 0.25
 """At most so much of the time is spent on keyframes."""
+LARGE_KEPT = 3
+"""Large keyframes that stay encoded in memory, for new branches."""
 AGAIN = 600.0
 """Seconds until another keyframe is tried after one that was not the branch."""
 NO_KEYFRAME = "Branch %s of room %s would come back otherwise from a keyframe (%s): its commands are kept."
@@ -100,8 +103,12 @@ class Persistence:
     database: Database
     branches: dict[str, StoredBranch] = field(default_factory=dict)
     row: Row = ()
-    last_frozen: tuple[Simulation, bytes] | None = None
-    """The keyframe that was stored last. Copies that are taken at about the same time all begin with it."""
+    _frozen: list[FrozenKeyframe] = field(default_factory=list)
+    """The latest keyframes. Copies that are taken at about the same time all begin with one of them."""
+    _starts: dict[Timeline, FrozenKeyframe | None] = field(default_factory=dict)
+    """The first keyframe of each new branch, if it needs one, until the branch is stored."""
+    _job: asyncio.Task[None] | None = None
+    """Encodes a large keyframe. A room has one such job at a time."""
 
     @property
     def has_running_branch(self) -> bool:
@@ -117,6 +124,13 @@ class Persistence:
 
     def store_changes(self) -> None:
         present = {branch.id: branch for branch in self.record.tree.with_spare()}
+        if self._awaits_keyframe(it for it in present.values() if it.id not in self.branches):
+            for branch in [it for it in present.values() if it.id in self.branches]:
+                self.store_branch(branch)
+            return
+        self._starts = {
+            it.timeline: self._start_of(it) for it in present.values() if it.id not in self.branches
+        }
         for name in [name for name in self.branches if name not in present]:
             del self.branches[name]
             forget_branch(self.database, self.record.id, name)
@@ -126,17 +140,20 @@ class Persistence:
             self._write_behind_barrier(ROOM, *row)
         for branch in present.values():
             self.store_branch(branch)
+        self.barrier.release()
 
     def store_branch(self, branch: Branch) -> None:
         kept = self.branches.get(branch.id)
         if kept is None:
+            if self._awaits_keyframe([branch]) or self._has_waiting_start():
+                return
             kept = self.branches[branch.id] = self._begin_branch(branch)
         self._store_commands(branch, kept)
         if branch.actions is not kept.actions:
             self._store_actions(branch, kept)
         events = branch.timeline.head - kept.bases[-1]
         much = events > EVENTS or kept.commands > COMMANDS or kept.journal_bytes > WRITTEN
-        if much and time.monotonic() >= kept.next_keyframe:
+        if much and time.monotonic() >= kept.next_keyframe and self._job is None:
             self._begin_at_keyframe(branch, kept)
         self._store_moment(branch, kept)
 
@@ -146,15 +163,46 @@ class Persistence:
         """Write this, and hold back what viewers are told from now on until it is durable."""
         self.barrier.needed_write = self.database.write(sql, *values)
 
-    def _begin_branch(self, branch: Branch) -> StoredBranch:
-        """Begin to store a branch. One with little behind it is stored as its commands; any other begins with
-        a keyframe of its own."""
+    def _awaits_keyframe(self, new: Iterable[Branch]) -> bool:
+        """Return whether one of these new branches needs a keyframe that is not encoded yet. Until it is, the
+        database keeps the room's former branches, and the room shows and acknowledges nothing."""
+        waiting = [start for branch in new if (start := self._start_of(branch)) and start.is_waiting]
+        if waiting:
+            self.barrier.hold()
+            if self._job is None:
+                self._begin_job(waiting[0], lambda: None)
+        return bool(waiting)
+
+    def _has_waiting_start(self) -> bool:
+        return any(start is not None and start.is_waiting for start in self._starts.values())
+
+    def _start_of(self, branch: Branch) -> FrozenKeyframe | None:
+        """Return the keyframe with which a new branch is stored. One with little behind it needs none."""
         line = branch.timeline
-        kept = StoredBranch(bases=[0])
-        if line.origin or line.head > EVENTS or len(line.journal) > COMMANDS:
-            start = _first_keyframe(branch)
-            if not self._store_keyframe(branch, kept, start) and not line.origin:
-                return kept
+        start = self._starts.get(line)
+        if start is None or start.seq < line.origin:
+            is_long = line.origin or line.head > EVENTS or len(line.journal) > COMMANDS
+            start = self._starts[line] = self._first_keyframe(branch) if is_long else None
+        return start
+
+    def _first_keyframe(self, branch: Branch) -> FrozenKeyframe:
+        """Choose the moment from which a new branch of a long run is stored. A large keyframe that is encoded
+        already may be somewhat older, because the room would have to wait for another."""
+        line = branch.timeline
+        is_copy = branch.private and branch.id != SPARE
+        undoable = (it.seq for it in branch.actions if it.left is None and it.seq > line.head - EVENTS)
+        seq = min([line.head - (0 if is_copy else PAST_EVENTS), *undoable])
+        for known in reversed(self._frozen):
+            is_near = (
+                known.is_large and seq - EVENTS <= known.seq < seq and _has_few_commands(line, known.seq)
+            )
+            if is_near and line.keyframe_before(known.seq + 1) is known.keyframe:
+                return known
+        return self._freeze(_keyframe_near(line, seq), line)
+
+    def _begin_branch(self, branch: Branch) -> StoredBranch:
+        line, kept, start = branch.timeline, StoredBranch(bases=[0]), self._starts.pop(branch.timeline)
+        if start is not None and (self._store_keyframe(branch, kept, start) or line.origin):
             kept.bases = [start.seq]  # where there is no keyframe, it comes back as a branch of another
             if line.origin or weight_of(line.journal) > LINKED:
                 kept.origin, kept.last_command = start.seq, start.seq - 1
@@ -216,11 +264,43 @@ class Persistence:
         return encode(control if own == self.record.config.text else [*control, own]).decode()
 
     def _begin_at_keyframe(self, branch: Branch, kept: StoredBranch) -> None:
-        """Store another keyframe, and delete what came before the last but one."""
-        if not self._store_keyframe(branch, kept, branch.timeline.sim.keyframe()):
+        """Store another keyframe: a small one at once, and a large one when it is encoded."""
+        line = branch.timeline
+        frozen = self._freeze(line.sim.keyframe(), line)
+        if not frozen.is_waiting:
+            self._add_keyframe(branch, kept, frozen)
             return
-        kept.bases.append(branch.timeline.head)
-        kept.commands = kept.journal_bytes = 0
+        near = _keyframe_near(line, line.head)  # which new branches have in their history, too
+        if kept.bases[-1] < near.seq < line.head:
+            self._frozen.remove(frozen)
+            frozen = self._freeze(near, line)
+
+        def add() -> None:
+            if self.branches.get(branch.id) is kept and branch.timeline is line:
+                self._add_keyframe(branch, kept, frozen)
+
+        self._begin_job(frozen, add)
+
+    def _begin_job(self, frozen: FrozenKeyframe, then: Callable[[], None]) -> None:
+        async def encode_and_store() -> None:
+            try:
+                if frozen.is_waiting:
+                    await frozen.encode_in_thread()
+            finally:
+                self._job = None
+            if not self.barrier.is_closed:
+                then()
+                self.store_changes()
+
+        self._job = asyncio.create_task(encode_and_store())
+
+    def _add_keyframe(self, branch: Branch, kept: StoredBranch, frozen: FrozenKeyframe) -> None:
+        """Store another keyframe, and delete what came before the last but one."""
+        if not self._store_keyframe(branch, kept, frozen):
+            return
+        kept.bases.append(frozen.seq)
+        later = [it for it in _commands_since(branch.timeline, frozen.seq) if it[0] <= kept.last_command]
+        kept.commands, kept.journal_bytes = len(later), weight_of(later)
         if len(kept.bases) > 2:
             del kept.bases[0]
             self._forget("keyframes", branch, kept.bases[0])
@@ -228,27 +308,21 @@ class Persistence:
                 self._forget("commands", branch, kept.bases[0])
                 kept.origin = kept.bases[0]
 
-    def _store_keyframe(self, branch: Branch, kept: StoredBranch, keyframe: Simulation) -> bool:
+    def _store_keyframe(self, branch: Branch, kept: StoredBranch, frozen: FrozenKeyframe) -> bool:
         """Write a moment of the branch down, if it comes back from that as it is."""
-        begun = time.monotonic()
-        try:
-            data = self._freeze(branch, keyframe)
-        except Unreadable as error:
-            log.error(NO_KEYFRAME, branch.id, self.record.id, error)
-            kept.next_keyframe = begun + AGAIN
-            return False
-        self.database.write(KEYFRAME, self.record.id, branch.id, keyframe.seq, data)
-        now = time.monotonic()
-        kept.next_keyframe = now + (now - begun) / SHARE
-        return True
+        if frozen.error:
+            log.error(NO_KEYFRAME, branch.id, self.record.id, frozen.error)
+        else:
+            self.database.write(KEYFRAME, self.record.id, branch.id, frozen.seq, frozen.data)
+        kept.next_keyframe = time.monotonic() + (AGAIN if frozen.error else frozen.seconds / SHARE)
+        return not frozen.error
 
-    def _freeze(self, branch: Branch, keyframe: Simulation) -> bytes:
-        if self.last_frozen is None or self.last_frozen[0] is not keyframe:
-            sim = keyframe.copy()
-            data = with_excerpts(freeze(sim), cut_excerpts(branch.timeline.excerpts(), sim.seq))
-            check(sim, data)
-            self.last_frozen = keyframe, data
-        return self.last_frozen[1]
+    def _freeze(self, keyframe: Simulation, line: Timeline) -> FrozenKeyframe:
+        frozen = next((it for it in self._frozen if it.keyframe is keyframe), None)
+        if frozen is None:
+            frozen = FrozenKeyframe(keyframe, line)
+            self._frozen = [*[it for it in self._frozen if it.is_large][-LARGE_KEPT:], frozen]
+        return frozen
 
     def _forget(self, table: str, branch: Branch, before: int) -> None:
         self.database.write(
@@ -257,15 +331,18 @@ class Persistence:
         )
 
 
-def _first_keyframe(branch: Branch) -> Simulation:
-    """Return the moment from which a new branch of a long run is stored."""
-    line = branch.timeline
-    is_copy = branch.private and branch.id != SPARE
-    undoable = (it.seq for it in branch.actions if it.left is None and it.seq > line.head - EVENTS)
-    keyframe = line.keyframe_before(min([line.head - (0 if is_copy else PAST_EVENTS), *undoable]))
-    if keyframe is None or weight_of([it for it in line.journal if it[0] >= keyframe.seq]) > WRITTEN:
-        return line.sim.keyframe()
-    return keyframe
+def _keyframe_near(line: Timeline, seq: int) -> Simulation:
+    """Return the history's keyframe before that event, or the present if much has been written since."""
+    keyframe = line.keyframe_before(seq)
+    return keyframe if keyframe and _has_few_commands(line, keyframe.seq) else line.sim.keyframe()
+
+
+def _has_few_commands(line: Timeline, since: int) -> bool:
+    return weight_of(_commands_since(line, since)) <= WRITTEN
+
+
+def _commands_since(line: Timeline, seq: int) -> Journal:
+    return line.journal[bisect_left(line.journal, (seq, 0, "")) :]
 
 
 def room_row(room: Record) -> Row:

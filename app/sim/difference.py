@@ -14,7 +14,7 @@ import msgspec
 from msgspec.structs import astuple
 from rpds import HashTrieMap, HashTrieSet
 
-from app.sim.records import plain_class, slots_of
+from app.sim.records import attributes_of
 
 ATOMS = {int, str, bytes, float, bool, range, type(None), type(msgspec.UNSET)}
 SEQUENCES = {list, tuple, deque}
@@ -48,7 +48,7 @@ def _difference(one: Any, other: Any, seen: set[tuple[int, int]]) -> Way | None:
         return _first_difference(one, one.values(), [other[name] for name in one], seen)
     if type(one) in SETS:
         return None if one == other else ()
-    return _difference(_attributes(one), _attributes(other), seen)
+    return _difference(attributes_of(one), attributes_of(other), seen)
 
 
 def _first_difference(
@@ -63,12 +63,3 @@ def _first_difference(
         if found is not None:
             return (name, *found)
     return None
-
-
-def _attributes(value: Any) -> dict[str, Any]:
-    """Return a value's attributes by name; what the value is itself, such as bytes, has none."""
-    kind: Any = type(value)
-    plain = plain_class(kind)
-    own = {"": plain(value)} if plain else {}
-    slots = {name: getattr(value, name) for name in slots_of(kind)}
-    return own | slots | getattr(value, "__dict__", {})

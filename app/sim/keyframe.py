@@ -16,13 +16,13 @@ from app.sim.difference import difference
 from app.sim.excerpts import Excerpts
 from app.sim.keyframe_1 import is_first, read_first
 from app.sim.moment import describe, restore
-from app.sim.records import Unreadable, read, write
+from app.sim.records import TooLarge, Unreadable, read, write
 from app.sim.simulation import Simulation
 from app.sim.trace import encode
 
 VERSION = 2
 
-__all__ = ["Unreadable", "check", "excerpts_in", "freeze", "is_whole", "thaw", "with_excerpts"]
+__all__ = ["Unreadable", "check", "excerpts_in", "freeze", "is_larger", "is_whole", "thaw", "with_excerpts"]
 
 
 def freeze(sim: Simulation) -> bytes:
@@ -32,6 +32,15 @@ def freeze(sim: Simulation) -> bytes:
         return bytes([VERSION]) + zlib.compress(write(describe(sim)), 1)
     except Exception as error:  # a protocol of somebody's own may hold anything
         raise Unreadable(str(error)) from error
+
+
+def is_larger(sim: Simulation, max_bytes: int) -> bool:
+    """Return whether this moment has more bytes before compression. No more than these are written."""
+    try:
+        write(describe(sim.copy()), max_bytes)
+    except Exception as error:  # `freeze` reports any other
+        return isinstance(error, TooLarge)
+    return False
 
 
 def with_excerpts(data: bytes, excerpts: Excerpts) -> bytes:

@@ -11,9 +11,13 @@ one changes.
 from __future__ import annotations
 
 import io
+import math
 import pickle
 import sys
 from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from copy import copy
 from enum import Enum, EnumMeta
 from functools import cache, partial
 from typing import Any
@@ -58,8 +62,54 @@ class Unreadable(Exception):
     """These bytes are no moment that this program can go on from."""
 
 
-def write(value: Any) -> bytes:
-    out = io.BytesIO()
+class TooLarge(Exception):
+    """The value has more bytes than were allowed."""
+
+
+class _Buffer(io.BytesIO):
+    """Pickle's C code calls these methods for every 64 kB. As they are Python, other threads get a turn."""
+
+    max_bytes = math.inf
+
+    def write(self, data: Any) -> int:
+        if self.tell() + len(data) > self.max_bytes:
+            raise TooLarge
+        return super().write(data)
+
+    def read(self, size: int | None = -1) -> bytes:
+        return super().read(size)
+
+
+_shared_copies: ContextVar[dict[int, tuple[Any, Any]] | None] = ContextVar("shared_copies", default=None)
+"""By its id, each shared list or dict with its copy."""
+
+
+@contextmanager
+def ignoring_appends() -> Iterator[None]:
+    """Let values be written and compared while their run goes on in another thread. Values never change, but
+    a log or a law's memory shares the list or dict `_shared` with its successors, which append to it. In this
+    context each of these stays as it was first seen."""
+    with _shared_copies.set({}):
+        yield
+
+
+def attributes_of(value: Any) -> dict[str, Any]:
+    """Return a value's attributes by name. What the value is itself, such as bytes, is called `OWN`."""
+    cls: Any = type(value)
+    plain, copies = plain_class(cls), _shared_copies.get()
+    found = {OWN: plain(value)} if plain else {}
+    found |= {name: getattr(value, name) for name in slots_of(cls)} | getattr(value, "__dict__", {})
+    if copies is not None and type(shared := found.get("_shared")) in (list, dict):
+        if id(shared) not in copies:
+            copies[id(shared)] = shared, copy(shared)
+        found["_shared"] = copies[id(shared)][1]
+    return found
+
+
+def write(value: Any, max_bytes: float = math.inf) -> bytes:
+    """Return a value as bytes. Raises TooLarge as soon as there are more than `max_bytes`."""
+    out = _Buffer()
+    out.max_bytes = max_bytes
     pickler = pickle.Pickler(out, protocol=5)
     pickler.dispatch_table = _reducers(PROTOCOLS.imported_names)  # what is not has no values
     pickler.dump(value)
@@ -71,7 +121,7 @@ def read(data: bytes, lacking: bool = False) -> Any:
     derives from a plain one, such as `bytes`, commits c9fedb2 to 90e53e7 did not write the plain value: with
     `lacking`, these objects are accepted and come back empty."""
     try:
-        return _Reader(io.BytesIO(data), lacking).load()
+        return _Reader(_Buffer(data), lacking).load()
     except Exception as error:  # there is no end to what can be wrong with bytes
         raise Unreadable(str(error)) from error
 
@@ -211,23 +261,13 @@ def _reducers(protocols: tuple[str, ...]) -> dict[type, Callable[[Any], Any]]:
         if issubclass(value, Enum):
             found[value] = lambda member: (type(member), (member.value,))
         elif not issubclass(value, msgspec.Struct):
-            found[value] = _attributes(name, value)
+            found[value] = partial(_reduce, name)
     return found
 
 
-def _attributes(name: str, value: type) -> Callable[[Any], Any]:
-    slots, plain = slots_of(value), plain_class(value)
-    fixed = _Kind(name, (OWN, *slots) if plain else slots)
-
-    def reduce(whole: Any) -> Any:
-        own = (plain(whole),) if plain else ()
-        values = (*own, *[getattr(whole, slot) for slot in slots])
-        more = getattr(whole, "__dict__", None)
-        if more is None:
-            return fixed, values
-        return _kind(name, (*fixed.fields, *more)), (*values, *more.values())
-
-    return reduce
+def _reduce(name: str, value: Any) -> tuple[_Kind, tuple[Any, ...]]:
+    attributes = attributes_of(value)
+    return _kind(name, tuple(attributes)), tuple(attributes.values())
 
 
 @cache

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from app.rooms import persistence, recovery, wire
+from app.rooms import frozen_keyframe, persistence, recovery, wire
 from app.rooms.hub import Hub
 from app.rooms.room import Room
 from app.settings import Settings
@@ -274,14 +274,14 @@ async def test_a_keyframe_that_is_not_the_branch_is_never_relied_on(
     monkeypatch.setattr(persistence, "LINKED", 0)
     monkeypatch.setattr(persistence, "EVENTS", 400)
     monkeypatch.setattr(persistence, "SHARE", 1e9)
-    freeze = persistence.freeze
+    freeze = frozen_keyframe.freeze
 
     def forgetful(sim: Simulation) -> bytes:
         twin = sim.copy()
         twin.cluster.processes[0].state.commit_index = 0
         return freeze(twin)
 
-    monkeypatch.setattr(persistence, "freeze", forgetful)
+    monkeypatch.setattr(frozen_keyframe, "freeze", forgetful)
     async with server(tmp_path / "q.db") as first:
         room = await long_run(first)
         before = pictures(room)
