@@ -106,7 +106,7 @@ def lesson_of(name: str, text: str) -> Lesson:
     kept = msgspec.json.decode(text, type=StoredLesson)
     with TemporaryDirectory(prefix="quorumscope-") as place:
         files = {file: words.encode() for file, words in kept.files.items()}
-        lesson = read_lesson(_write(Path(place) / name, files), own=True)
+        lesson = read_lesson(_write(Path(place) / name, files, ""), own=True)
     return replace(lesson, config=read_journal_config(kept.config))
 
 
