@@ -82,3 +82,33 @@ def test_a_protected_znode_has_a_padlock_and_data_for_drivers(open_page: OpenPag
     with driver.expect_download() as download:
         button(driver, "zk.act.export").click()
     assert json.loads(download.value.path().read_text())["znodes"][0]["text"] == "hidden"
+
+
+def test_a_znode_that_was_created_again_is_not_overwritten_unseen(
+    open_page: OpenPage, served: Served
+) -> None:
+    room, page = visit(open_page, served, creating("/a"))
+    form = page.locator(".z-form")
+
+    def create_again(data: str) -> None:
+        room.command("tell c1 zk 'delete /a'")
+        room.command(f"tell c1 zk 'create /a {data}'")
+        expect(znode(page, "/a")).to_contain_text(data)
+
+    def expect_conflict(anyway: str) -> None:
+        form.locator("button.primary").click()
+        expect(form.locator("button.primary")).to_have_text(TEXT[anyway])
+        expect(form.locator(".z-problem")).to_have_text(TEXT["zk.form.replaced"])
+
+    row(page, "/a").click()
+    button(page, "zk.act.edit").click()
+    form.locator("textarea").fill("mine")
+    create_again("theirs")
+    expect_conflict("zk.anyway.edit")
+    form.locator("button.primary").click()
+    expect(page.locator(".z-data")).to_have_text("mine")
+    expect(form).to_be_hidden()
+    button(page, "zk.act.delete").click()
+    create_again("again")
+    expect_conflict("zk.anyway.delete")
+    expect(znode(page, "/a")).to_contain_text("again")

@@ -69,9 +69,24 @@ export class Explorer {
     return znodesUrl(this.ctx);
   }
 
-  /** A znode and all below it, parents first. @param {string} path */
-  exportOf(path) {
-    return this.fetchJson(`${this.base}/export?${this.source.query}&${new URLSearchParams({path})}`);
+  /** A znode and all below it, parents first. @param {string} path @param {string} [query] names the server and the moment */
+  exportOf(path, query = this.source.query) {
+    return this.fetchJson(`${this.base}/export?${query}&${new URLSearchParams({path})}`);
+  }
+
+  /** The query for the tree that a write will meet: the ensemble's, whichever server is shown. */
+  get committedQuery() {
+    const {server, seq} = this.origin;
+    const moment = seq ? {seq: String(seq)} : momentQuery(this.ctx, /** @type {Shown} */ (this.shown));
+    return new URLSearchParams({server, ...moment}).toString();
+  }
+
+  /** A znode of that tree, or null. @param {string} path */
+  async committedZnode(path) {
+    const query = `${this.committedQuery}&${new URLSearchParams({path, limit: '0'})}`;
+    const answer = await this.fetchJson(`${this.base}?${query}`);
+    // A server that has crashed ahead of the picture has no tree. The panel has kept its last answer.
+    return (answer.status === 'crashed' ? this.source.answerAt(path) : answer)?.node ?? null;
   }
 
   get view() {

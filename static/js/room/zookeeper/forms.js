@@ -3,6 +3,7 @@
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {openDialog} from '../../core/dialog.js';
 import {pickedFile, readTextFile} from '../../core/textfile.js';
+import {GUARDED_BY, conflictOf} from './conflicts.js';
 import {aclSentence} from './detail.js';
 import {originalWithChanges, textInBox} from './editing.js';
 import {PERMS, base64Of, bytesOf, fromHex, join, nameOf, textOf} from '../../figure/zookeeper-values.js';
@@ -27,9 +28,10 @@ const ANSWER_WAIT_MS = 1500;
 /** The forms in which nothing is typed. Their failure is told in the panel. */
 const WITHOUT_INPUT = ['delete', 'deleteall', 'watch'];
 
-/** It is `sent` while its request is under way, and `returned` once that has failed.
- * @typedef {{id: string, path: string, node: any, fields: any, original: string, problem: string, acl: any[], changed: boolean,
- *   phase: 'new'|'sent'|'returned'}} Form */
+/** `node` is the znode as it was opened, and `accepted` a later one, whose conflict the user has been told of and may
+ * override. The form is `sent` while its request is under way.
+ * @typedef {{id: string, path: string, node: any, accepted?: any, fields: any, original: string, problem: string, acl: any[],
+ *   phase: 'open'|'sent'}} Form */
 
 export class Forms {
   /** @param {Explorer} explorer */
@@ -69,8 +71,7 @@ export class Forms {
       original: text ?? '',
       problem: '',
       acl: node.acl.map((/** @type {any} */ a) => ({...a})),
-      changed: false,
-      phase: 'new',
+      phase: 'open',
     });
     return undefined;
   }
@@ -111,9 +112,9 @@ export class Forms {
               }}>
       <header><h2>${title}</h2><button type="button" class="quiet plain" aria-label=${t('stage.close')} @click=${() => this.close()}>✕</button></header>
       <p class="lead">${t(`zk.act.${form.id}.text`)}</p>
-      ${this.body(form)}
+      ${this.warning(form)}${this.body(form)}
       ${form.problem ? html`<p class="z-problem" data-announce>${form.problem}</p>` : nothing}
-      <p class="z-buttons"><button type="submit" class="button primary" data-focus>${t(form.changed ? 'zk.form.anyway' : `zk.do.${form.id}`)}</button>
+      <p class="z-buttons"><button type="submit" class="button primary" data-focus>${t(form.accepted ? `zk.anyway.${form.id}` : `zk.do.${form.id}`)}</button>
         <button type="button" class="button" @click=${() => this.close()}>${t('zk.form.cancel')}</button></p></form>`
             : nothing
         }</dialog>`;
@@ -130,10 +131,9 @@ export class Forms {
   /** @param {Form} form */
   body(form) {
     const {t} = this;
-    const changed = form.id === 'edit' && this.changedSince(form);
     switch (form.id) {
       case 'edit':
-        return html`${changed ? html`<p class="z-problem" data-announce>${changed}</p>` : nothing}${this.dataFields(form)}`;
+        return this.dataFields(form);
       case 'create':
         return html`${this.field('name', t('zk.form.name'), 'text')}${this.kinds(form)}${this.dataFields(form)}`;
       case 'copy':
@@ -169,13 +169,11 @@ export class Forms {
     this.explorer.again();
   }
 
-  /** What somebody else has done to it meanwhile. @param {Form} form */
-  changedSince(form) {
-    const now = this.explorer.source.answerAt(form.path)?.node;
-    if (!now) return this.t('zk.form.gone');
-    return now.stat.version === form.node.stat.version
-      ? ''
-      : this.t('zk.form.changed', {was: form.node.stat.version, now: now.stat.version});
+  /** Says what somebody else has done to the znode since the form was opened. @param {Form} form */
+  warning({id, path, node, problem, phase}) {
+    const answer = this.explorer.source.answerAt(path);
+    const conflict = answer && !problem && phase === 'open' && conflictOf(id, node, answer.node);
+    return conflict ? html`<p class="z-problem" data-announce>${this.t(conflict.key, conflict.params)}</p>` : nothing;
   }
 
   /** @param {string} name */
@@ -311,17 +309,17 @@ export class Forms {
   async submit() {
     const {form} = this;
     if (!form || form.phase === 'sent') return;
-    const {phase} = form;
     Object.assign(form, {phase: 'sent', problem: ''});
-    const operation = await this.operation(form, phase === 'returned').catch(error => {
+    const operation = await this.operation(form).catch(error => {
       form.problem = error.message;
       return null;
     });
+    if (this.form !== form) return; // it was cancelled while the znode was read
     const requests = operation && form.id === 'import' ? inParts(operation.operations) : [operation ?? {}];
     if (operation && requests.some(request => JSON.stringify(request).length > MOST))
       form.problem = this.t('zk.form.toolarge');
     if (operation && !form.problem) return this.send(form, requests);
-    form.phase = phase;
+    form.phase = 'open';
     this.explorer.again();
     return this.revealProblem();
   }
@@ -338,19 +336,19 @@ export class Forms {
     const outcome = await explorer.perform(this.t(`zk.form.${form.id}`, {path: form.path}), ...requests);
     clearTimeout(timer);
     if (!mayReturn || !outcome || outcome.error === 0 || (this.form && this.form !== form)) closeIt();
-    else this.show(Object.assign(form, {phase: 'returned', problem: outcome.said}));
+    else this.show(Object.assign(form, {phase: 'open', problem: outcome.said}));
   }
 
-  /** @param {Form} form @param {boolean} isAgain whether its request has failed before
-   * @returns {Promise<Record<string, any>|null>} */
-  async operation(form, isAgain) {
-    const {id, path, node, fields} = form;
+  /** @param {Form} form @returns {Promise<Record<string, any>|null>} */
+  async operation(form) {
+    const {id, path, fields} = form;
     const {t} = this;
     const at = (/** @type {string} */ to) => {
       if (!to.startsWith('/') || (to.length > 1 && to.endsWith('/'))) throw new Error(t('zk.form.badpath'));
       return to;
     };
-    if (id === 'edit') return this.edit(form);
+    const stat = id in GUARDED_BY ? await this.checkedStat(form) : null;
+    if (id === 'edit') return {op: 'setData', path, data: this.data(form), version: stat.version};
     if (id === 'create') {
       const name = childName(path, fields.name);
       if (!isName(name)) throw new Error(t('zk.form.badname'));
@@ -362,11 +360,11 @@ export class Forms {
       return this.create(join(path, name), this.data(form), fields.kind, fields.sequential, OPEN, Number(fields.ttl));
     }
     if (id === 'watch') return {...WATCH_REQUESTS[fields.kind], path};
-    if (id === 'delete') return {op: 'delete', path, version: node.stat.version};
-    const known = (isAgain && this.explorer.source.answerAt(path)?.node) || node; // a BadVersion has been told
-    if (id === 'acl') return {op: 'setACL', path, acl: form.acl, version: known.stat.aversion};
+    if (id === 'delete') return {op: 'delete', path, version: stat.version};
+    if (id === 'acl') return {op: 'setACL', path, acl: form.acl, version: stat.aversion};
     if (id === 'import') return this.importing(path, fields.text);
-    /** @type {any[]} */ const rows = (await this.explorer.exportOf(path)).znodes;
+    const query = id === 'copy' ? this.explorer.source.query : this.explorer.committedQuery;
+    /** @type {any[]} */ const rows = (await this.explorer.exportOf(path, query)).znodes;
     // A rename only deletes what it has copied: a value that was set in the meantime must not be lost.
     const versionOf = (/** @type {any} */ row) => (id === 'rename' ? row.version : -1);
     const removals = rows.map(row => ({op: 'delete', path: row.path, version: versionOf(row)})).reverse();
@@ -380,15 +378,14 @@ export class Forms {
     return {op: 'multi', operations: id === 'copy' ? creations : [...creations, ...removals]};
   }
 
-  /** With the version that was opened: somebody else's change is not run over unseen. @param {Form} form */
-  edit(form) {
-    const {path, node} = form;
-    const now = this.explorer.source.answerAt(path)?.node;
-    if (now && now.stat.version !== node.stat.version && !form.changed) {
-      form.changed = true;
-      throw new Error(this.t('zk.form.changed', {was: node.stat.version, now: now.stat.version}));
-    }
-    return {op: 'setData', path, data: this.data(form), version: now?.stat.version ?? node.stat.version};
+  /** Reads the znode again, because the panel's copy may be old. Throws once for each change by somebody else.
+   * @param {Form} form */
+  async checkedStat(form) {
+    const now = await this.explorer.committedZnode(form.path);
+    const conflict = conflictOf(form.id, form.accepted ?? form.node, now);
+    if (!conflict) return now.stat;
+    if (now) form.accepted = now;
+    throw new Error(this.t(conflict.key, conflict.params));
   }
 
   /** @param {Form} form @returns {string|null} */

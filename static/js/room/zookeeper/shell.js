@@ -38,6 +38,16 @@ const HELPED = {
   quit: 'quit',
 };
 
+/** What the prompt says in each state of the session. @type {Record<string, string>} */
+const PROMPT_STATES = {
+  closed: 'NOT_CONNECTED',
+  connecting: 'CONNECTING',
+  waiting: 'CONNECTING',
+  connected: 'CONNECTED',
+  closing: 'CLOSED',
+  ended: 'CLOSED',
+};
+
 /** Events within which a line has its answers, and from which back it is looked for. */
 const NEAR = 3000;
 const MOST_ANNOUNCED_LINES = 15;
@@ -132,7 +142,7 @@ class Shell {
           : nothing
       }
       ${this.input(client, may)}
-      ${client?.state.shell.closed ? html`<p class="p-aside z-closed" data-announce>${t('zk.shell.closed')}</p>` : nothing}
+      ${client && sessionState(client) === 'ended' ? html`<p class="p-aside z-closed" data-announce>${t('zk.shell.closed')}</p>` : nothing}
       ${this.skipped ? html`<p class="p-aside" data-announce>${t('zk.shell.transcript', {count: this.skipped})}</p>` : nothing}
       ${this.problem ? html`<p class="z-problem" data-announce>${this.problem}</p>` : nothing}
       ${this.tools(client)}
@@ -148,7 +158,7 @@ class Shell {
       this.announced = null;
       this.again();
     };
-    const state = client ? t(`zk.phase.${client.phase}`, {server: client.server}) : t('zk.shell.new');
+    const state = client ? t(`zk.phase.${sessionState(client)}`, {server: client.server}) : t('zk.shell.new');
     return html`<div class="z-server"><label>${t('zk.shell.client')} <select class="p-select" @change=${choose}>
         <option value="" .selected=${!client}>${t('zk.shell.own')}</option>${mine.map(c => html`<option value=${c.name} .selected=${c.name === client?.name}>${c.name}</option>`)}</select></label>
       ${client?.session ? html`<span class="z-kind ephemeral ${colourOf(client.session)}" aria-hidden="true"></span>` : nothing}<span class="z-lag">${state}</span>${widenPanel(this.ctx)}</div>`;
@@ -195,9 +205,8 @@ class Shell {
   input(client, may) {
     const {t} = this.ctx.i18n;
     if (may !== true) return html`<p class="p-aside">${t('zk.readonly')} ${t(may)}</p>`;
-    const state = client?.state;
-    const prompt = state
-      ? `[zk: ${client.server}(${state.shell.closed ? 'CLOSED' : client.phase === 'connected' ? 'CONNECTED' : 'CONNECTING'}) ${state.shell.count}]`
+    const prompt = client
+      ? `[zk: ${client.server}(${PROMPT_STATES[sessionState(client)]}) ${client.state.shell.count}]`
       : '[zk]';
     const paste = (/** @type {Event} */ e) => this.paste(e);
     return html`<form class="z-line" @submit=${(/** @type {Event} */ e) => {
@@ -398,6 +407,13 @@ class Shell {
     return html`<details class="z-help"><summary>${t('zk.shell.help')}</summary><p class="p-aside">${t('zk.shell.keys')}</p>
       <dl>${Object.entries(HELPED).map(([name, form]) => html`<div><dt><button type="button" class="p-link" @click=${put(form)}><code>${form}</code></button></dt><dd>${t(`zk.cmd.${name}`)}</dd></div>`)}</dl></details>`;
   }
+}
+
+/** The state that the heading, the prompt and the note show: the client's phase, `closing`, or `ended` for a shell that
+ * waits for `connect`. @param {import('../../figure/zookeeper-values.js').ZkClient} client @returns {string} */
+function sessionState({phase, state: {shell, requests, unsent}}) {
+  if ([...requests, ...unsent].some(({operation}) => operation.op === 'closeSession')) return 'closing';
+  return shell.closed ? 'ended' : phase;
 }
 
 /** What two words begin with. @param {string} a @param {string} b */
