@@ -280,6 +280,20 @@ def test_the_four_limits_can_be_reached_with_a_key_whose_home_is_elsewhere(playe
     assert player.row["settings"]["key"] == key
 
 
+def test_a_move_says_which_of_the_visitors_settings_it_changes(player: Player) -> None:
+    player.move(settings={"readRepair": True})
+    said = player.press("try-next")
+    assert "Read repair is switched off" in said
+    assert "W = 3, and a read for R = 3" in said
+    assert "switched" not in player.press("try-next")
+
+
+def test_a_change_of_n_says_what_else_it_changes(player: Player) -> None:
+    player.move(settings={"sloppy": True})
+    assert "Sloppy quorum is switched off" in player.move(settings={"n": 5})
+    assert "W = 1, and a read for R = 1" in player.move(settings={"n": 1})
+
+
 def test_a_read_repairs_only_when_that_is_switched_on(player: Player) -> None:
     player.press("write")
     player.move(read=["n2", "n3"])

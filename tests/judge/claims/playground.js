@@ -42,6 +42,7 @@ export const PLAYGROUND = {
   'playground.key.back': ({key, n}, pic) => ({'its clients are set so': allUse(pic, {key, n}), 'it has a value': isStored(key, pic)}),
   'playground.key': uses(({key, n}) => ({key, n, sloppy: false})),
   'playground.key.sloppy': uses(({key, n}) => ({key, n, sloppy: true})),
+  'playground.levels': uses(({w, r}) => ({w, r})),
   'playground.w': uses(({n, w}) => ({n, w})),
   'playground.r': uses(({n, r}) => ({n, r})),
   'playground.repair.on': uses(() => ({readRepair: true})),

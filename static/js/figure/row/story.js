@@ -43,31 +43,38 @@ export function retold(story, lens, stretch, reader) {
  * @returns {Cue[]} */
 function ofMove(run, before, after) {
   const [prepared] = preparation(run, before, after);
-  if (prepared && prepared.key !== 'beat.playground.reads-first') return [prepared];
+  if (prepared && prepared.key !== 'beat.playground.reads-first') return opening(run, before, after);
   if (hasNewCuts(run)) return [];
-  const [changed] = [...resizing(run, before, after), ...settings(run, before, after), ...arrivals(run, before)];
-  if (!changed) return prepared ? repairing(run, after) : [];
-  return [prepared ? {...changed, to: prepared.from} : changed]; // the read has made the new settings hold
+  const changes = [...resizing(run, before, after), ...settings(run, before, after)];
+  if (!changes.length) changes.push(...arrivals(run, before));
+  if (!changes.length) return prepared ? repairing(run, after) : [];
+  return prepared ? changes.map(it => ({...it, to: prepared.from})) : changes; // the read has made the new settings hold
+}
+
+/** All that a move changes before its own request: the network, the settings, and the key's value.
+ * @param {Run} run @param {Facts} before @param {Facts} after @returns {Cue[]} */
+function opening(run, before, after) {
+  const {key, params} = ofNetwork(run.sceneAt(run.began));
+  const network = hasNewCuts(run) ? [{key, params, from: run.began, phase: 'fault'}] : [];
+  const prepared = preparation(run, before, after);
+  const isFresh = prepared.some(it => it.key !== 'beat.playground.reads-first'); // that sentence names N
+  return [...network, ...(isFresh ? [] : resizing(run, before, after)), ...settings(run, before, after), ...prepared];
 }
 
 /** @param {WholeStory} story @param {Run} run @param {Facts[]} ends the facts before and after it @param {Facts['all'][0]} request
  * @param {Reader} reader @returns {WholeStory} */
 function ofRequest(story, run, [before, facts], {op, outcome, quorum, asked, answered, client}, reader) {
   const scene = run.sceneAt(run.began);
-  const {key, params} = ofNetwork(scene);
-  const network = hasNewCuts(run) ? [{key, params, from: run.began, phase: 'fault'}] : [];
-  const prepared = preparation(run, before, facts);
-  const isFresh = prepared.some(it => it.key !== 'beat.playground.reads-first'); // that sentence names N
-  const opening = finish([...network, ...(isFresh ? [] : resizing(run, before, facts)), ...prepared], run);
+  const first = finish(opening(run, before, facts), run);
   const own = story.beats.filter(({from, phase}) => from >= asked && phase !== 'beat.phase.fault');
   const isUsual = outcome === 'ok' && quorum.every(id => facts.replicas.includes(id)) && facts.newest.length < 2;
-  if (!isUsual) return {...story, beats: [...opening, ...own]};
+  if (!isUsual) return {...story, beats: [...first, ...own]};
   if (!reader.isFamiliar(kindOf(op, facts))) {
     const hint =
       op === 'put' && !scene.cut.size && reader.mayDrag
         ? cue({time: own.at(-1)?.to ?? answered}, 'result', 'playground.drag', {})
         : [];
-    return {...story, beats: [...opening, ...own, ...finish(hint, run)]};
+    return {...story, beats: [...first, ...own, ...finish(hint, run)]};
   }
   const nodes = [...quorum].sort();
   const race = finish(cue({time: asked}, 'request', 'playground.fastest', {nodes}, {client}), run);
@@ -75,9 +82,9 @@ function ofRequest(story, run, [before, facts], {op, outcome, quorum, asked, ans
   const rest = own
     .filter(({from, phase}) => from >= answered || phase === 'beat.phase.repair')
     .map(it => (it.from < answered ? {...it, from: answered, to: answered} : it));
-  const isBrief = !opening.length && rest.length === 1;
+  const isBrief = !first.length && rest.length === 1;
   // Without a result, the next press does not go back to show it: the picture has done that.
-  return {...story, beats: [...opening, ...race, ...rest], isFamiliar: isBrief, result: undefined};
+  return {...story, beats: [...first, ...race, ...rest], isFamiliar: isBrief, result: undefined};
 }
 
 /** A read that must overlap the write has another explanation than one that need not. @param {string} op @param {Facts} facts */
@@ -154,15 +161,19 @@ function repairing(run, {all, settings: {key}}) {
   ];
 }
 
-/** @param {Run} run @param {Facts} before @param {Facts} after @returns {Cue[]} */
+/** A sentence for each switch that has changed, and one for W and R. A move can change several that nobody has pressed.
+ * @param {Run} run @param {Facts} before @param {Facts} after @returns {Cue[]} */
 function settings(run, {settings: old, policy}, {settings: {n, w, r, sloppy, readRepair}, lastWrite}) {
   const tell = (/** @type {string} */ name, params = {}) =>
     cue({time: run.began}, 'result', `playground.${name}`, params);
-  if (w !== old.w && lastWrite && lastWrite.level !== w) return tell('w.earlier', {w, earlier: lastWrite.level});
-  if (w !== old.w) return tell('w', {n, w});
-  if (r !== old.r) return tell('r', {n, r});
-  if (sloppy !== old.sloppy) return tell(sloppy ? 'sloppy.on' : 'sloppy.off');
-  return readRepair === Boolean(policy?.readRepair) ? [] : tell(readRepair ? 'repair.on' : 'repair.off');
+  const cues = [];
+  if (readRepair !== Boolean(policy?.readRepair)) cues.push(...tell(readRepair ? 'repair.on' : 'repair.off'));
+  if (sloppy !== old.sloppy) cues.push(...tell(sloppy ? 'sloppy.on' : 'sloppy.off'));
+  if (w !== old.w && r !== old.r) return [...cues, ...tell('levels', {w, r})];
+  if (w !== old.w && lastWrite && lastWrite.level !== w)
+    return [...cues, ...tell('w.earlier', {w, earlier: lastWrite.level})];
+  if (w !== old.w) return [...cues, ...tell('w', {n, w})];
+  return r !== old.r ? [...cues, ...tell('r', {n, r})] : cues;
 }
 
 /** @param {Run} run @param {Facts} before @returns {Cue[]} */
