@@ -49,16 +49,18 @@ function isElection(moment, hasStake) {
   );
 }
 
-/** Returns the line of text beside a server: its state as ZooKeeper spells it, such as FOLLOWING. The epoch is added for a
- * leader, and for any server whose epoch differs from that of a running server.
+/** Returns the line of text beside a server: its state as ZooKeeper spells it, such as FOLLOWING. Between the election
+ * and the broadcast, its phase is added. Otherwise the epoch is, for a leader, and for any server whose epoch differs from
+ * that of a running server.
  * @param {Scene} scene @param {string} id @param {I18n} i18n @returns {Phrase} */
 function role(scene, id, {t}) {
   const {role: name, phase, currentEpoch} = scene.state(id);
   const state = name.toUpperCase();
-  const epoch = t('stage.era.epoch', {era: currentEpoch});
-  if (name === 'leading') return rolePhrase(state, phase === 'discovery' ? t('board.shelf.syncing') : epoch);
+  const isJoining = phase === 'discovery' || phase === 'synchronization';
+  const detail = isJoining ? t(`board.shelf.${phase}`) : t('stage.era.epoch', {era: currentEpoch});
+  if (name === 'leading') return rolePhrase(state, detail);
   const differs = scene.up.some(other => scene.state(other).currentEpoch !== currentEpoch);
-  return [{text: differs ? `${state} · ${epoch}` : state}];
+  return [{text: isJoining || differs ? `${state} · ${detail}` : state}];
 }
 
 /** @type {import('../shared/leaders/holdings.js').LogKind} */
