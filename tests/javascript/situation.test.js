@@ -178,6 +178,44 @@ test('each client shows the lock, or whom it watches', async () => {
   assert.deepEqual([...new Set(holders)], ['c1', 'c3', 'c4', 'c2', 'c5']);
 });
 
+/** The situation of a run without events, and what each of its clients is said to have or to do. */
+async function atEnd(name) {
+  const {
+    views: [view],
+    lens,
+  } = await run(name);
+  const i18n = {t: (key, params) => [key.replace('stage.client.', ''), params?.paths].join(' ').trim()};
+  const noteOf = id => lens.told(view.nodes[id].services[lens.client].state, {view, id, i18n})?.note;
+  return {...situationOf(view, lens), notes: ['c1', 'c2', 'c3', 'c4'].map(noteOf)};
+}
+
+test('a master is no holder of a lock, and each lock has its holder', async () => {
+  const {key, params, notes} = await atEnd('master-and-lock');
+  assert.deepEqual([key, params.client, params.next], ['situation.zookeeper.master.waits', 'c1', 'c2']);
+  assert.deepEqual(notes, ['master', 'watches c1', 'locks', 'locks']);
+});
+
+test('readers share a lock', async () => {
+  const {key, params, notes} = await atEnd('readers');
+  assert.deepEqual([key, params.count], ['situation.zookeeper.lock.shared', 1]);
+  assert.deepEqual(notes, ['locks', 'locks', 'watches c2', undefined]);
+});
+
+test('neither a server in /blocks nor a client that watches its own znode has a lock', async () => {
+  const {key, notes} = await atEnd('no-lock');
+  assert.deepEqual([key, notes.filter(Boolean)], ['situation.zab.steady', []]);
+});
+
+test('a value that only a crashed or paused replica has is found by no read', async () => {
+  for (const name of ['crashed-copy', 'paused-copy']) {
+    const {key, params} = await atEnd(name);
+    assert.deepEqual([key, params], ['situation.quorum.away', {nodes: ['n1'], key: 'x', value: '17'}]);
+  }
+});
+
+test('of two concurrent values, neither is called old', async () =>
+  assert.equal((await atEnd('siblings-apart')).key, 'situation.quorum.own'));
+
 test('a node stands in for another, and hands over', async () =>
   inOrder(
     await story('20-nwr-hinted-handoff'),

@@ -77,7 +77,44 @@ def situation() -> Any:
         10-hdfs-failover 21-snapshot-no-order 10-mutex-two 10-pow-payment 11-pbft-silent-primary
         2pc-aborts-alone 20-tcc-one-fails
     """
-    return {name: json.loads(scenario_run(name)) for name in names.split()}
+    own = {name: commanded(*it) for name, it in COMMANDED.items()}
+    return {name: json.loads(scenario_run(name)) for name in names.split()} | own
+
+
+ONE_COPY = (
+    "request c1 put x 42 at n1", "tell c1 levels 1 2", "hold every StoreRequest n1 -> n2",
+    "request c1 put x 43 at n1", "hold every StoreRequest n1 -> n3", "request c1 put x 17 at n1",
+)  # fmt: skip
+COMMANDED = {
+    "crashed-copy": ("quorum", *ONE_COPY, "crash n1"),
+    "paused-copy": ("quorum", *ONE_COPY, "pause n1"),
+    "siblings-apart": (
+        "quorum", "tell c1 levels 1 3", "tell c2 levels 1 3", "partition n1 c1 | n2 n3 c2",
+        "request c1 put x 1 at n1", "request c2 put x 2 at n2", "heal",
+    ),
+    "master-and-lock": (
+        "zookeeper", "tell c1 run election-demo /e 9000", "tell c2 run election-demo /e 9000",
+        "tell c3 run lock /a 9000", "tell c4 run lock /b 9000",
+    ),
+    "readers": (
+        "zookeeper", "tell c1 run read-lock /r 9000", "tell c2 run read-lock /r 9000",
+        "tell c3 run write-lock /r 9000",
+    ),
+    "no-lock": (
+        "zookeeper", "tell c1 run server /blocks", "tell c2 zk 'create -e /a'", "tell c2 zk 'get -w /a'",
+    ),
+}  # fmt: skip
+
+
+def commanded(service: str, *commands: str) -> Any:
+    """A run of three servers that ends after these commands, as a recording without events."""
+    config = read_config({"services": [service], "nodes": 3, "clients": 4, "seed": 1})
+    line = Timeline(config)
+    line.advance(800_000)
+    for text in commands:
+        line.execute(text)
+        line.advance(line.time + 700_000)
+    return {"services": describe_services(config), "view": line.view(), "events": []}
 
 
 def counting() -> Any:

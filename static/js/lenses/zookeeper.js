@@ -8,7 +8,7 @@ import {EVENTS, SEQUENCE_NUMBER, clipped, errorName, requestText, shortPath} fro
 import {zxidText} from './shared/zxids.js';
 import {board} from './zab/board.js';
 import {operations} from './zookeeper/board.js';
-import {aheadOf, situation} from './zookeeper/situations.js';
+import {situation, standingOf} from './zookeeper/situations.js';
 import {watchedBy, watchesInUse} from './zookeeper/watches.js';
 import zab from './zab.js';
 
@@ -32,13 +32,12 @@ export default plain => {
     answersLate: true,
     asked: askedOfZooKeeper,
     watches: (s, i18n) => (i18n ? watchWords(s, i18n) : watchesInUse(s)),
-    /** Who has the lock, and whom each of the others watches until it is its turn. */
+    /** Who has a lock or is the master, and whom each of the others watches until it is its turn. */
     told(s, {view, id, i18n}) {
-      const ahead = aheadOf(id, watchedBy(s), view, base);
-      if (!ahead) return null;
-      return ahead === id
-        ? {kind: 'locks', label: '', note: i18n.t('stage.client.locks')}
-        : {kind: 'watches', label: ahead, note: i18n.t('stage.client.watches', {paths: ahead})};
+      const {holds, ahead} = standingOf(id, watchedBy(s), view, base);
+      if (holds === 'lock') return {kind: 'locks', label: '', note: i18n.t('stage.client.locks')};
+      if (holds === 'master') return {kind: '', label: '', note: i18n.t('stage.client.master')};
+      return ahead ? {kind: 'watches', label: ahead, note: i18n.t('stage.client.watches', {paths: ahead})} : null;
     },
 
     /** Whom it votes for while it looks; else how many znodes it has. */

@@ -1,7 +1,7 @@
 /** What is said of quorum stores, PBFT, generals, HDFS, miners, mutual exclusion and snapshots. */
 
 import {commandText} from '../../../static/js/lenses/values.js';
-import {preference} from '../../../static/js/lenses/quorum/versions.js';
+import {preference, replaces} from '../../../static/js/lenses/quorum/versions.js';
 import {majority, names, same} from '../picture.js';
 import {inShort} from './raft.js';
 
@@ -20,17 +20,16 @@ const copies = (pic, client, op) => {
   const stored = pic.all.flatMap(({s}) => (s.store?.[key] ?? []).filter(v => v.client === client && v.value === value));
   return [0, ...stored.map(({serial}) => stored.filter(other => other.serial === serial).length)];
 };
-const stamp = s => Math.max(...s.map(v => v.stamp.at));
-const old = (pic, key) => {
-  const holders = pic.running.filter(({s}) => s.store?.[key]?.length);
-  const newest = Math.max(...holders.map(({s}) => stamp(s.store[key])));
-  return holders.filter(({s}) => stamp(s.store[key]) < newest).map(({id}) => id);
-};
-/** How many replicas have the newest value that a running node has, or a newer one on their disk. */
-const fresh = (pic, key) => {
-  const stamps = nodes => nodes.map(({s}) => stamp(s.store?.[key] ?? []));
-  return stamps(pic.all.filter(({id}) => replicas(pic, key).includes(id))).filter(at => at >= Math.max(...stamps(pic.running))).length;
-};
+const held = (pic, id, key) => pic.state(id).store?.[key] ?? [];
+const isAfter = (pic, a, b) => replaces({versions: pic.option('versions')}, [a], b);
+/** The latest version that nothing has replaced, on any disk. */
+function latest(pic, key) {
+  const all = pic.members.flatMap(id => held(pic, id, key));
+  return all.filter(v => !all.some(other => isAfter(pic, other, v))).sort((a, b) => a.stamp.at - b.stamp.at).at(-1);
+}
+const old = (pic, key) => pic.up.filter(id => held(pic, id, key).some(v => isAfter(pic, latest(pic, key), v)));
+const withLatest = (pic, key) => pic.members.filter(id => held(pic, id, key).some(v => `${Object.values(v.stamp)}` === `${Object.values(latest(pic, key).stamp)}`));
+const fresh = (pic, key) => withLatest(pic, key).filter(id => replicas(pic, key).includes(id)).length;
 /** Each client may have been told for how many replicas its requests wait. */
 const isSet = (pic, name, value) =>
   value === undefined || [{}, ...pic.clients].slice(pic.clients.length && 1).every(id => Number(value) === (pic.asks(id)[name] || pic.option(name)));
@@ -94,6 +93,10 @@ export const QUORUM = {
       'so many are needed': found.some(work => work.need === Number(p.need)),
     };
   },
+  'quorum.away': (p, pic) => ({
+    'just these have the newest value': same(names(p.nodes), withLatest(pic, p.key)) && latest(pic, p.key).value === p.value,
+    'none of them runs': !names(p.nodes).some(id => pic.runs(id)),
+  }),
   'quorum.stale': spread(false),
   'quorum.overlap': spread(true),
   'quorum.alone': (_p, pic) => ({'there is one copy': pic.option('n') === 1}),

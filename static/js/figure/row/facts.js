@@ -2,7 +2,7 @@
 
 import {requestsOf, shownKey} from '../../lenses/quorum/requests.js';
 import {FIRST_VALUE, isPreparation, latestPolicy, policyOf} from '../../lenses/quorum/policies.js';
-import {includes, levelsOf, missedBy, replaces, replicasInRow, valuesOf} from '../../lenses/quorum/versions.js';
+import {includes, levelsOf, missedBy, newestOf, replicasInRow, valuesOf} from '../../lenses/quorum/versions.js';
 import {WRITER, roleOf} from '../../core/roles.js';
 
 /** @import {Request} from '../../lenses/quorum/requests.js' */
@@ -101,9 +101,7 @@ export class Facts {
 
   /** The stored versions that nothing has replaced, each once, oldest first. */
   get newest() {
-    const left = this.stored.filter(it => !replaces(this.options, this.stored, it));
-    const byStamp = new Map(left.map(it => [`${it.stamp.node} ${it.stamp.counter}`, it]));
-    return [...byStamp.values()].sort((a, b) => a.stamp.at - b.stamp.at);
+    return newestOf(this.options, this.stored);
   }
 
   /** The latest confirmed write that a read would miss if these servers answered it now.

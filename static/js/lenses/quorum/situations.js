@@ -1,7 +1,7 @@
 /** What is going on in a quorum store, the most urgent first. */
 
 import {settingsOf} from './policies.js';
-import {preference} from './versions.js';
+import {includes, newestOf, preference, replaces} from './versions.js';
 import {CALM, TROUBLE, TURN, WORK, atRest, tell} from '../situations/telling.js';
 
 export {limits} from './replicas.js';
@@ -24,7 +24,7 @@ export function situation(scene) {
     first ? progress(scene, first, n) : null,
     readOfFailedWrite(scene),
     left?.weight ? left : null,
-    isOneForAll ? different(scene, servers, {n, r}) : null,
+    different(scene),
     atRest(scene, n === 1 ? tell('quorum.alone', {}, CALM) : steady),
     ...answered(servers).map(request => progress(scene, request, n)),
   ];
@@ -97,21 +97,33 @@ function progress(scene, {id, work}, n) {
   return tell(reads ? 'quorum.reads' : 'quorum.writes', params, WORK, client, serial);
 }
 
-/** Replicas that have an older value than others. It counts the copies, because the write may have failed, or had another W
- * than the clients have now. @param {Scene} scene @param {Server[]} servers @param {{n: number, r: number}} numbers */
-function different(scene, servers, {n, r}) {
-  const keys = new Set(servers.flatMap(({s}) => Object.keys(s.store ?? {})));
-  for (const key of keys) {
-    const holders = servers.filter(({s}) => s.store?.[key]?.length);
-    const newest = Math.max(...holders.map(({s}) => s.store[key][0].stamp.at));
-    const nodes = holders.filter(({s}) => s.store[key][0].stamp.at < newest).map(({id}) => id);
-    if (!nodes.length) continue;
-    const replicas = preference(key, scene.members).slice(0, n);
-    const have = replicas.filter(id => scene.state(id).store?.[key]?.[0]?.stamp.at >= newest).length;
-    if (have + r <= n) return tell('quorum.stale', {nodes, key, have, n, r}, TROUBLE, key);
-    if (!scene.lens.described.options?.sloppy) return tell('quorum.overlap', {nodes, key, have, n, r}, TURN, key);
+/** The first key whose newest value a running server lacks. @param {Scene} scene */
+function different(scene) {
+  for (const key of new Set(scene.members.flatMap(id => Object.keys(scene.state(id).store ?? {})))) {
+    const told = spreadOf(scene, key);
+    if (told) return told;
   }
   return null;
+}
+
+/** Who has a key's newest value, also on the disk of a crashed server. It counts the copies, because the write may have
+ * failed, or had another W than the clients have now. @param {Scene} scene @param {string} key */
+function spreadOf(scene, key) {
+  const options = scene.lens.described.options ?? {};
+  const {n, r, sloppy, isOneForAll = true} = options;
+  /** @type {(id: string) => import('./versions.js').Version[]} */
+  const versionsAt = id => scene.state(id).store?.[key] ?? [];
+  const newest = newestOf(options, scene.members.flatMap(versionsAt)).at(-1);
+  if (!newest || !scene.up.length) return null;
+  const holders = scene.members.filter(id => includes(options, versionsAt(id), newest));
+  if (!holders.some(id => scene.up.includes(id)))
+    return tell('quorum.away', {nodes: holders, key, value: newest.value}, TROUBLE, key);
+  const nodes = scene.up.filter(id => versionsAt(id).some(it => replaces(options, [newest], it)));
+  if (!nodes.length || !isOneForAll) return null;
+  const replicas = preference(key, scene.members).slice(0, n);
+  const have = replicas.filter(id => holders.includes(id)).length;
+  if (have + r <= n) return tell('quorum.stale', {nodes, key, have, n, r}, TROUBLE, key);
+  return sloppy ? null : tell('quorum.overlap', {nodes, key, have, n, r}, TURN, key);
 }
 
 /** @param {Scene} scene @param {string} key */

@@ -40,6 +40,13 @@ export const includes = (options, have, {stamp}) =>
 export const replaces = (options, others, {stamp}) =>
   others.some(v => (options.versions === 'last-write-wins' ? later(v.stamp, stamp) : covers(v.past, stamp)));
 
+/** The versions that no other of them replaces, each once, oldest first. @param {any} options the store's @param {Version[]} versions */
+export function newestOf(options, versions) {
+  const left = versions.filter(it => !replaces(options, versions, it));
+  const byStamp = new Map(left.map(it => [`${it.stamp.node} ${it.stamp.counter}`, it]));
+  return [...byStamp.values()].sort((a, b) => a.stamp.at - b.stamp.at);
+}
+
 /** The vector clock of a version. @param {Version} v @returns {[string, number][]} */
 export function clockOf(v) {
   const clock = new Map(v.past);

@@ -11,45 +11,66 @@ import {situation as ensemble} from '../zab/situations.js';
 export function situation(scene) {
   const below = ensemble(scene).filter(told => told !== null);
   const ahead = below.filter(told => told.weight >= TURN && told === below[0]);
-  return [...ahead, lock(scene), ...below];
+  return [...ahead, firstInQueue(scene), ...below];
 }
 
-/** Whoever has the lowest sequential ephemeral znode of a lock has the lock. @param {Scene} scene */
-function lock(scene) {
-  const [parent, places] = [...linesOf(scene)].find(([path, line]) => KINDS.test(path + line[0].path)) ?? [];
-  if (!parent || !places) return null;
+/** Who is first in the first queue that has a purpose. @param {Scene} scene */
+function firstInQueue(scene) {
+  const [queue] = queuesIn(mostRecentServer(scene.up.map(id => scene.state(id))));
+  if (!queue) return null;
+  const {path, purpose, places, holders} = queue;
   const names = places.map(place => clientOf(scene.view, scene.lens.client, place.owner));
   const [client, ...nodes] = names;
-  const kind = /lock|mutex/i.test(places[0].path) ? 'lock' : 'line';
-  if (!client) return tell(`zookeeper.${kind}.lost`, {path: parent, next: nodes.find(Boolean) ?? ''}, TROUBLE, parent);
-  const about = `zookeeper ${client} ${parent}`,
+  if (!client) return tell(`zookeeper.${purpose}.lost`, {path, next: nodes.find(Boolean) ?? ''}, TROUBLE, path);
+  const about = `zookeeper ${client} ${path}`,
     next = nodes[0] || '–';
-  if (!nodes.length) return tellOn(about, tell(`zookeeper.${kind}`, {client, path: parent}, TURN));
-  return tellOn(about, tell(`zookeeper.${kind}.waits`, {client, path: parent, next, count: nodes.length}, TURN));
+  if (holders.length > 1)
+    return tellOn(about, tell('zookeeper.lock.shared', {client, path, count: holders.length - 1}, TURN));
+  if (!nodes.length) return tellOn(about, tell(`zookeeper.${purpose}`, {client, path}, TURN));
+  return tellOn(about, tell(`zookeeper.${purpose}.waits`, {client, path, next, count: nodes.length}, TURN));
 }
 
-/** What such a line is for, as far as names tell: in a group, say, nobody is first. */
-const KINDS = /lock|mutex|master|leader|election|candidate/i;
+/** How our recipes, kazoo and Curator name the znode of a reader, who shares a lock with the readers next to it. */
+const READER = /(-read-|__rlock__|__READ__)\d+$/;
 
-/** Who has the first lock that a server knows of, or ''. @param {any} server its state @param {import('../../types.js').View} view @param {string} service the clients' */
-export function holderOf(server, view, service) {
-  const line = [...linesIn(server)].find(([path]) => /lock|mutex/i.test(path))?.[1];
-  return line ? ownerOf(view, service, line[0].owner) : '';
+/** What a queue is for, as far as names tell. kazoo's election names its znodes as its lock does, so a lock below a path
+ * such as /master is only called a `line`. In a group, nobody is first: that is ''.
+ * @param {string} parent @param {string} name of its first znode @returns {'lock'|'master'|'line'|''} */
+function purposeOf(parent, name) {
+  const lock = /(?<![a-z])lock|mutex/i;
+  if (/-server-\d+$/.test(name)) return '';
+  if (/candidate|latch/i.test(name)) return 'master';
+  if (/master|leader|election|candidate/i.test(parent + name)) return 'line';
+  return lock.test(parent + name) || READER.test(name) || /(-write-|__WRIT__)\d+$/.test(name) ? 'lock' : '';
 }
 
-/** Whom a client of a lock is in line with: itself if it has the lock, else the client whose znode it watches; '' if it
- * is in no line. @param {string} id @param {string[]} watched @param {View} view @param {{service: string, client: string}} lens */
-export function aheadOf(id, watched, view, {service, client}) {
+/** The queues that a server knows of. Their `holders` have their turn. @param {any} server its state */
+function queuesIn(server) {
+  return [...linesIn(server)].flatMap(([path, places]) => {
+    const purpose = purposeOf(path, places[0].path.slice(path.length));
+    const writer = places.findIndex(place => !READER.test(place.path));
+    const holders = writer < 0 ? places : places.slice(0, Math.max(1, writer));
+    return purpose ? [{path, purpose, places, holders}] : [];
+  });
+}
+
+/** What a client has won, as a server knows it: `lock`, `master` or ''.
+ * @param {string} id @param {any} server its state @param {View} view @param {string} service the clients' */
+export function heldBy(id, server, view, service) {
+  const isHolder = (/** @type {Place} */ {owner}) => ownerOf(view, service, owner) === id;
+  return queuesIn(server).find(({purpose, holders}) => purpose !== 'line' && holders.some(isHolder))?.purpose ?? '';
+}
+
+/** What a client holds, or else the other client whose znode it watches.
+ * @param {string} id @param {string[]} watched @param {View} view @param {{service: string, client: string}} lens */
+export function standingOf(id, watched, view, {service, client}) {
   const up = Object.values(view.nodes).filter(node => node.status === 'up');
   const server = mostRecentServer(up.map(node => node.services[service]?.state).filter(Boolean));
-  if (!server) return '';
-  if (holderOf(server, view, client) === id) return id;
-  const owner = watched.map(path => readLog(server).live.get(path)?.owner).find(Boolean);
-  return owner ? ownerOf(view, client, owner) : '';
+  if (!server) return {};
+  const owners = watched.flatMap(path => readLog(server).live.get(path)?.owner || []);
+  const ahead = owners.map(owner => ownerOf(view, client, owner)).find(other => other !== id);
+  return {holds: heldBy(id, server, view, client), ahead};
 }
-
-/** By the server that knows most. @param {Scene} scene */
-const linesOf = scene => linesIn(mostRecentServer(scene.up.map(id => scene.state(id))));
 
 /** @param {any[]} servers their states */
 const mostRecentServer = servers =>

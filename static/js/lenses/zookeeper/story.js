@@ -8,7 +8,7 @@ import {zxidText} from '../shared/zxids.js';
 import {cue, flying, nodesOf} from '../stories/cues.js';
 import {votersOf} from '../zab/situations.js';
 import {BROADCAST, elections} from '../zab/story.js';
-import {holderOf, ownerOf} from './situations.js';
+import {heldBy, ownerOf} from './situations.js';
 
 /** @import {Cue} from '../../figure/story/types.js' */
 /** @import {Applied, Run, Sent} from '../../figure/story/run.js' */
@@ -82,7 +82,7 @@ function reconnection(run) {
   });
   const holder = resumed.find(({node, time, data}) => {
     const scene = run.sceneAt(time);
-    return holderOf(scene.state(data.server), scene.view, service) === node;
+    return heldBy(node, scene.state(data.server), scene.view, service) === 'lock';
   });
   const {node: client, data} = holder ?? resumed.at(-1) ?? {};
   const clients = nodesOf(resumed).sort();
