@@ -30,7 +30,7 @@ class SharedHub(Hub):
         self.leases = Leases(
             database, LATEST, settings.lease_seconds, lambda: (len(self.rooms), self.viewers)
         )
-        self.on_taken: Callable[[str, Database], Awaitable[None]]
+        self.on_taken: Callable[[str], Awaitable[None]]
         """Told of each room that this server takes, before it runs,"""
         self.on_given_up: Callable[[str], None]
         """and of each that it runs no longer."""
@@ -85,7 +85,7 @@ class SharedHub(Hub):
             if held is None:
                 return None
             with self._giving_back_on_failure(id):
-                await self.on_taken(id, held)
+                await self.on_taken(id)
         return self.leases.databases[id]
 
     @contextmanager
@@ -93,7 +93,7 @@ class SharedHub(Hub):
         """Give the lease back if the room or its classes cannot be read, so that the next try reads all."""
         try:
             yield
-        except Unavailable:
+        except HeldElsewhere:
             self.leases.give_back(id)
             self.on_given_up(id)
             raise
@@ -106,7 +106,7 @@ class SharedHub(Hub):
             return None
         assert held is not None
         with self._giving_back_on_failure(LIVE):
-            await self.on_taken(LIVE, held)
+            await self.on_taken(LIVE)
             room = await self._reopen(make(), held)
         self.on_woken(room)
         return room

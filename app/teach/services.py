@@ -49,7 +49,9 @@ def _work_queue(services: Services) -> Compute:
 
 def _shared_classes(services: Services, hub: SharedHub) -> SharedClasses:
     """Return classes that move between servers together with their rooms."""
-    classes = SharedClasses(services.settings, services.database, hub.find, _work_queue(services))
+    classes = SharedClasses(
+        services.settings, services.database, hub.find, _work_queue(services), hub.leases.databases
+    )
     hub.on_taken, hub.on_given_up, hub.is_needed = classes.take, classes.give_up, classes.has_class_of
     wake_room = hub.on_woken
 

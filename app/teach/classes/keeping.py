@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
+import asyncio
 import json
-from collections.abc import Collection, Iterator, Sequence
-from typing import Literal
+from collections.abc import Collection, Sequence
+from typing import Literal, NamedTuple
 
 import msgspec
 
 from app.storage.database import Database
 from app.storage.digest import digest
 from app.storage.needed import IMAGE, LESSON, ROOM, need, release, release_images
-from app.teach.classes.events import End, GoLive, Planned, Reach
+from app.teach.classes.events import LEAD, End, GoLive, Planned, Reach
 from app.teach.classes.facts import Fact, pack, unpack
 from app.teach.classes.plan import LessonPart, Plan
 from app.teach.classes.state import ClassState, Progress
@@ -58,6 +59,13 @@ class ClassSummary(msgspec.Struct, frozen=True):
     ended: bool
 
 
+class Home(NamedTuple):
+    """A class's id, and the room in which it began."""
+
+    id: str
+    room: str
+
+
 class StoredClass(msgspec.Struct, frozen=True):
     class_facts: ClassFacts
     used: int
@@ -75,10 +83,10 @@ class Keeper:
     def database(self) -> Database:
         return self._db
 
-    def of(self, room: str) -> Keeper:
+    def of(self, id: str, room: str) -> Keeper:
         """Return the keeper of one class, which began in that room. Its writes are in one order with the
         room's, so that neither is stored past a gap in the other."""
-        return Keeper(self._home.of(room))
+        return Keeper(self._home.of(id, room))
 
     def follow(self, room: str) -> None:
         """Order the writes from now on with those of the room that the class is in, too."""
@@ -95,7 +103,7 @@ class Keeper:
     def add(self, id: str, number: int, fact: Fact) -> int:
         if fact.at - self._last_noted.get(id, 0) > SELDOM:
             self._last_noted[id] = fact.at
-            self._db.write("UPDATE class SET used = ? WHERE id = ?", fact.at, id)
+            self._db.write("UPDATE class SET used = ?, due = 0 WHERE id = ?", fact.at, id)
         match fact.event:
             case Planned(plan):
                 lessons = {part.lesson for part in plan.parts if isinstance(part, LessonPart)}
@@ -119,7 +127,7 @@ class Keeper:
 
     async def facts_of(self, id: str) -> dict[int, Fact]:
         rows = await self._db.read("SELECT number, fact FROM class_fact WHERE class = ? ORDER BY number", id)
-        return {number: unpack(text.encode()) for number, text in rows}
+        return await asyncio.to_thread(lambda: {number: unpack(text.encode()) for number, text in rows})
 
     def overwrite(self, id: str, facts: dict[int, Fact]) -> int:
         """Replace these facts, and leave no copy of what they said."""
@@ -154,30 +162,41 @@ class Keeper:
             owed, id, person,
         )  # fmt: skip
 
-    def forget(self, id: str) -> int:
+    def forget(self, id: str) -> None:
+        """Delete a class. Fragments of it may stay in the file until `purge`."""
         self._last_noted.pop(id, None)
         for table in ("class_fact", "class_report", "course_seat", "lti_seat", "lti_activity"):
             self._db.write(f"DELETE FROM {table} WHERE class = ?", id)
         self._db.write("DELETE FROM class WHERE id = ?", id)
         release(self._db, id)
-        return self._db.purge("class", "class_fact", "lti_seat")
 
-    async def load(self) -> list[StoredClass]:
-        classes = await self._db.read(f"SELECT {COLUMNS} FROM class ORDER BY opened")
-        facts = await self._db.read("SELECT class, fact FROM class_fact ORDER BY class, number")
-        return list(_read_classes(classes, facts))
+    def purge(self) -> None:
+        self._db.purge("class", "class_fact", "lti_seat")
 
-    async def load_of(self, column: Literal["room", "id"], value: str) -> list[StoredClass]:
-        """Return the classes that began in that room, or the one with that id."""
-        classes = await self._db.read(
-            f"SELECT {COLUMNS} FROM class WHERE {column} = ? ORDER BY opened", value
-        )
-        facts = await self._db.read(
-            f"SELECT class, fact FROM class_fact WHERE class IN (SELECT id FROM class WHERE {column} = ?)"
-            " ORDER BY class, number",
-            value,
-        )
-        return list(_read_classes(classes, facts))
+    async def load(self, id: str) -> StoredClass | None:
+        rows = await self._db.read(f"SELECT {COLUMNS} FROM class WHERE id = ?", id)
+        if not rows:
+            return None
+        class_facts, used = _read_row(rows[0])
+        facts = list((await self.facts_of(id)).values())
+        return StoredClass(class_facts, max(used, facts[-1].at if facts else 0), facts)
+
+    async def running(self) -> list[Home]:
+        """Return the classes that have not ended, the oldest first."""
+        rows = await self._db.read("SELECT opened, id, room FROM class WHERE ended = 0")
+        return [Home(id, room) for _, id, room in sorted(rows)]
+
+    async def running_in(self, room: str) -> list[Home]:
+        query = "SELECT id FROM class WHERE room = ? AND ended = 0 ORDER BY opened"
+        return [Home(id, room) for (id,) in await self._db.read(query, room)]
+
+    async def end_unused(self, since: int, at: int) -> None:
+        """End the classes where nobody has said anything since that time, without reading their facts. Call
+        this only while none is in memory."""
+        count = "SELECT coalesce(max(number), 0) FROM class_fact WHERE class = class.id"
+        query = f"SELECT id, room, ({count}) FROM class WHERE ended = 0 AND used < ?"
+        for id, room, facts in await self._db.read(query, since):
+            self.of(id, room).add(id, facts + 1, Fact(LEAD, at, End()))
 
     async def summaries(self, ids: Sequence[str]) -> list[ClassSummary]:
         """Return these classes, the latest first, whichever server holds them."""
@@ -195,27 +214,21 @@ class Keeper:
         runs both."""
         self._db.write("UPDATE leases SET home = ? WHERE room = ?", home, room)
 
-    async def room_of(self, column: str, value: str) -> str:
-        """Return the room of the latest class with this id or code, or "" where there is none."""
-        found = await self._db.read(
-            f"SELECT room FROM class WHERE {column} = ? ORDER BY opened DESC LIMIT 1", value
-        )
-        return next((room for (room,) in found), "")
+    async def home_of(self, column: Literal["id", "code"], value: str) -> Home | None:
+        """Find the latest class with this id or code."""
+        query = f"SELECT id, room FROM class WHERE {column} = ? ORDER BY opened DESC LIMIT 1"
+        return next((Home(*row) for row in await self._db.read(query, value)), None)
 
-    async def unused_since(self, at: int) -> list[str]:
-        """Return the rooms of classes where nobody has said anything since that time, outside courses."""
-        query = "SELECT DISTINCT room FROM class WHERE used < ? AND course = ''"
-        return [room for (room,) in await self._db.read(query, at)]
+    async def unused_since(self, at: int, running_at: int) -> list[str]:
+        """Return the classes outside courses that have had no fact and no known deadline since `at`. For
+        those that have not ended, `running_at` counts."""
+        query = "SELECT id FROM class WHERE course = '' AND used < ? AND due < ? AND (ended = 1 OR used < ?)"
+        return [id for (id,) in await self._db.read(query, at, at, running_at)]
 
-
-def _read_classes(classes: list[tuple[object, ...]], facts: list[tuple[str, str]]) -> Iterator[StoredClass]:
-    of: dict[str, list[Fact]] = {}
-    for id, text in facts:
-        of.setdefault(id, []).append(unpack(text.encode()))
-    for row in classes:
-        made, used = _read_row(row)
-        said = of.get(made.id, [])
-        yield StoredClass(made, max(used, said[-1].at if said else 0), said)
+    def note_deadline(self, id: str, due: int) -> None:
+        """Store the class's last deadline for `unused_since`. The next fact resets it."""
+        self._last_noted.pop(id, None)
+        self._db.write("UPDATE class SET due = ? WHERE id = ?", due, id)
 
 
 def _read_row(row: Sequence[object]) -> tuple[ClassFacts, int]:

@@ -1,4 +1,7 @@
-"""All classes of a server: opening, finding by code, seats, and an end for those that are forgotten."""
+"""All classes of a server: opening, finding by code, seats, and an end for those that are forgotten.
+
+Only some are in memory (loaded.py), so `locate` comes before `get` and `by_code`.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +25,8 @@ from app.storage.database import Database, HeldElsewhere, NotKept, Unavailable
 from app.storage.digest import digest
 from app.teach.classes import places
 from app.teach.classes.events import LEAD, PROJECTOR, SERVER, End, Relink
-from app.teach.classes.keeping import ClassFacts, ClassSummary, Keeper, Role
+from app.teach.classes.keeping import ClassFacts, ClassSummary, Home, Keeper, Role
+from app.teach.classes.loaded import LoadedClasses
 from app.teach.classes.nicknames import nickname
 from app.teach.classes.practice.dealer import Compute, Dealer
 from app.teach.classes.session import Session, wall_milliseconds
@@ -84,23 +88,25 @@ class Classes:
         find_room: Callable[[str], Awaitable[Room]],
         compute: Compute = asyncio.to_thread,
     ) -> None:
-        self.sessions: dict[str, Session] = {}
+        self._loaded = LoadedClasses(lambda session: Dealer(session, compute, settings.lessons))
+        self.sessions = self._loaded.sessions
+        """The classes that are in memory."""
         self._settings = settings
+        self._database = database
         self._keeper = Keeper(database)
         self._find_room = find_room
-        self._compute = compute
-        self._dealers: dict[str, Dealer] = {}
-        self._codes: dict[str, str] = {}
+        self._loading = asyncio.Lock()
         self._guessers = Buckets(WRONG_A_SECOND, WRONG_AT_ONCE)
         self._sweeper = LastingTask("The task that ends classes", self._sweep_on)
         self._waker: asyncio.Task[None] | None = None
 
     async def start(self) -> None:
-        """Restore the classes of before, as they were; their rooms wake one after the other."""
-        for kept in await self._keeper.load():
-            session = Session(kept.class_facts, self._keeper.of(kept.class_facts.room), None)
-            session.restore(kept)
-            self._add(session)
+        """Restore the classes that are being held; their rooms wake one after the other."""
+        now = wall_milliseconds()
+        await self._keeper.end_unused(now - FORGOTTEN, now)
+        for home in await self._keeper.running():
+            with contextlib.suppress(Unavailable):  # it is tried again when somebody asks for the class
+                await self._load(home)
         self._sweeper.start()
         self._waker = asyncio.create_task(self._wake())
 
@@ -135,17 +141,52 @@ class Classes:
 
     async def stop(self) -> None:
         await self._sweeper.stop()
-        for dealer in self._dealers.values():
-            dealer.stop()
+        self._loaded.stop()
         if self._waker is not None:
             self._waker.cancel()
             await asyncio.gather(self._waker, return_exceptions=True)
 
     async def locate(self, id: str, code: str = "") -> None:
-        """Bring the class's room back before anything is asked of the class. Raises Elsewhere where another
-        server holds it."""
-        if id in self.sessions:
-            await self._bring_room(self.sessions[id])
+        """Bring the class with that id or code into memory, if there is one, and its room while it is held.
+        Raises HeldElsewhere where another server holds it."""
+        code = self.normalise_code(code)
+        session = self.sessions.get(id) if id else self._with_code(code)
+        if session is None and (id or code):
+            home = await (self._keeper.home_of("id", id) if id else self._keeper.home_of("code", code))
+            session = home and await self._fetch(home)
+        if session is not None and self.sessions.get(session.id) is session:
+            self._loaded.retain(session)
+            if self._needs_room(session):
+                await self._bring_room(session)
+
+    async def _load(self, home: Home) -> Session | None:
+        """Read a class beside the event loop, unless it is in memory. Raises Unavailable while some of its
+        writes are missing."""
+        async with self._loading:
+            if (session := self.sessions.get(home.id)) or (database := self._database_of(home.room)) is None:
+                return session
+            await database.check_complete(home.id)
+            keeper = Keeper(database).of(*home)
+            if (stored := await keeper.load(home.id)) is None:
+                return None
+            session = Session(stored.class_facts, keeper, None)
+            await asyncio.to_thread(session.restore, stored)
+            if self._database_of(home.room) is not database:  # another server may have changed it meanwhile
+                raise HeldElsewhere("")
+            self._add(session)
+            return session
+
+    # Where several servers share a database (shared.py), these are not so simple.
+
+    async def _fetch(self, home: Home) -> Session | None:
+        return await self._load(home)
+
+    def _database_of(self, room: str) -> Database | None:
+        """Return the database for the classes that began in that room, if this server may change them."""
+        return self._database
+
+    def _needs_room(self, session: Session) -> bool:
+        return session.room is None
 
     # -- opening ---------------------------------------------------------------------------------------------
 
@@ -172,7 +213,7 @@ class Classes:
             id, self._free_code(), room.id, digest(token), title, nodes, seats, wall_milliseconds(), lesson,
             plan,
         )  # fmt: skip
-        keeper = self._keeper_for(room)
+        keeper = Keeper(room.persistence.database if room.persistence else self._database).of(id, room.id)
         session = Session(opened, keeper, room)
         session.begin()
         self._add(session)
@@ -194,36 +235,26 @@ class Classes:
         except NotKept, Unavailable:
             if self.sessions.get(session.id) is session:
                 self._delete(session)
+                session.keeper.purge()
             raise
 
     def move_to_course(self, session: Session, course: str, code: str = "") -> None:
         """Make a class part of a course. A new class takes the course's `code`."""
         facts, progress = session.class_facts, session.state.progress
-        if code:
-            del self._codes[facts.code]
         session.class_facts = replace(facts, course=course, code=code or facts.code)
         session.keeper.move_to_course(session.class_facts, progress.plan.images)
-
-    def _keeper_for(self, room: Room) -> Keeper:
-        return self._keeper.of(room.id)
 
     def _free_code(self) -> str:
         while True:
             code = "".join(secrets.choice(LETTERS) for _ in range(CODE))
-            if code not in self._codes:
+            if self._with_code(code) is None:
                 return code
 
-    def _add(self, session: Session) -> None:
-        self.sessions[session.id] = session
-        self._codes[session.class_facts.code] = session.id
-        dealer = self._dealers[session.id] = Dealer(session, self._compute, self._settings.lessons)
-        session.on_practice = dealer.wake
+    def _with_code(self, code: str) -> Session | None:
+        return next((it for it in self.sessions.values() if it.class_facts.code == code), None)
 
-    def _remove(self, session: Session) -> None:
-        del self.sessions[session.id]
-        self._dealers.pop(session.id).stop()
-        if self._codes.get(session.class_facts.code) == session.id:
-            del self._codes[session.class_facts.code]
+    def _add(self, session: Session) -> None:
+        self._loaded.retain(session)
 
     def check_connections(self, session: Session) -> None:
         """Raise Refused if there is no place for another page of that class. The share of its address
@@ -244,7 +275,7 @@ class Classes:
 
     def dealer_of(self, session: Session) -> Dealer:
         """Return the class's dealer. Raises Refused if the class is deleted, or on another server."""
-        return self._dealers[self.get(session.id).id]
+        return self._loaded.retain(self.get(session.id))
 
     @staticmethod
     def normalise_code(code: str) -> str:
@@ -255,7 +286,7 @@ class Classes:
         came may not guess on; but it always finds the class that it sits in, so that nobody is locked out by
         a neighbour. Raises Refused."""
         code = self.normalise_code(code)
-        found = self.sessions.get(self._codes.get(code, ""))
+        found = self._with_code(code)
         if found is not None and not found.state.is_open(wall_milliseconds()):
             found = None
         if found is not None and address in found.addresses:
@@ -374,11 +405,12 @@ class Classes:
     async def forget(self, session: Session) -> None:
         session.check_storable()
         self._delete(session)
+        session.keeper.purge()
         await session.keep()
 
     def _delete(self, session: Session) -> None:
         session.end()
-        self._remove(session)
+        self._loaded.remove(session)
         session.keeper.forget(session.id)
 
     async def _sweep_on(self) -> None:
@@ -405,25 +437,51 @@ class Classes:
         until = self.kept_until(session)
         return until is not None and at > until
 
-    async def _forget_expired(self, session: Session) -> None:
-        await self.forget(session)
-        log.warning("Class %s is deleted, as QUORUMSCOPE_CLASS_DAYS says.", session.id)
-
     async def sweep(self, at: int) -> None:
-        """End the classes where nobody is any more, and delete those that are older than the setting says."""
+        """End the classes where nobody is any more, delete those that are older than the setting says, and
+        let those leave memory that nobody asks for."""
         for session in list(self.sessions.values()):
-            if not session.links:
-                try:
-                    await self._end_unused(session, at)
-                except NotKept, HeldElsewhere:  # there is another time
-                    continue
-                except Exception:
-                    log.exception("Class %s can't be ended. The others are.", session.id)
+            if not (session.links or session.state.ended) and at - session.last_used > FORGOTTEN:
+                with _leaving_to_next_sweep(session.id):
+                    session.say(LEAD, End())
+                    session.last_used = at
+        if self._settings.class_days is not None:
+            with contextlib.suppress(Unavailable):  # there is another time
+                await self._forget_expired(at, at - round(self._settings.class_days * DAY))
+        self._loaded.release_unused(at)
 
-    async def _end_unused(self, session: Session, at: int) -> None:
-        if not session.state.ended and at - session.last_used > FORGOTTEN:
-            with contextlib.suppress(Refused):
-                session.say(LEAD, End())
-            session.last_used = at
-        if session.state.ended and self.has_expired(session, at):
-            await self._forget_expired(session)
+    async def _forget_expired(self, at: int, since: int) -> None:
+        """Purge once for all, because that takes as long as writing all other classes anew."""
+        has_deleted = False
+        try:
+            for id in await self._keeper.unused_since(since, since - FORGOTTEN):
+                with _leaving_to_next_sweep(id):
+                    has_deleted |= await self._forget_if_expired(id, at)
+        finally:
+            if has_deleted:
+                self._keeper.purge()
+
+    async def _forget_if_expired(self, id: str, at: int) -> bool:
+        home = await self._keeper.home_of("id", id)
+        session = self.sessions.get(id) or (home and await self._fetch(home))
+        if session is None or session.links:
+            return False
+        session.check_storable()
+        if not self.has_expired(session, at):
+            session.keeper.note_deadline(id, session.state.last_deadline)
+            return False
+        self._delete(session)
+        await session.keep()
+        log.warning("Class %s is deleted, as QUORUMSCOPE_CLASS_DAYS says.", id)
+        return True
+
+
+@contextlib.contextmanager
+def _leaving_to_next_sweep(id: str) -> Iterator[None]:
+    """Let no error in one class keep the others from their end."""
+    try:
+        yield
+    except NotKept, HeldElsewhere:
+        pass
+    except Exception:
+        log.exception("Class %s can't be ended. The others are.", id)

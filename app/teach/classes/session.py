@@ -198,14 +198,17 @@ class Session:
     def record_attendance(self) -> None:
         """Store who is connected now, and do so again every ATTENDANCE_SECONDS while anybody is. The event of
         that fact changes nothing in a class that is restored."""
-        if self._attendance_due is not None:
-            self._attendance_due.cancel()
-            self._attendance_due = None
+        self._cancel_attendance()
         if self.links and (present := self._present()):
             self.last_used = wall_milliseconds()
             self.state = self.state.with_attendance(present, self.last_used)
             self._store(Fact(SERVER, self.last_used, Went(LEAD), present))
             self._schedule_attendance()
+
+    def _cancel_attendance(self) -> None:
+        if self._attendance_due is not None:
+            self._attendance_due.cancel()
+            self._attendance_due = None
 
     def _schedule_attendance(self) -> None:
         if self._attendance_due is None:
@@ -380,6 +383,8 @@ class Session:
         link.leave()
         if self.links.pop(link.id, None) and link.seat != PROJECTOR:
             self.say(SERVER, Went(link.seat))
+        if not self.links:
+            self._cancel_attendance()  # the timer would keep the class in memory
 
     def _close(self, person: str) -> None:
         """Send a removed person the reason, on each of the person's connections."""

@@ -90,7 +90,7 @@ async def state_of(db: Database, classes: Classes, id: str) -> ClassState | None
     """Return a class as it is now, without taking it from the server that holds it."""
     if id in classes.sessions:
         return classes.sessions[id].state
-    for stored in await Keeper(db).load_of("id", id):
+    if stored := await Keeper(db).load(id):
         return await asyncio.to_thread(fold, stored.class_facts.first_state(), stored.facts)
     return None
 

@@ -103,6 +103,7 @@ class ClassSocket(Socket[Hello]):
 
     async def enter(self, socket: WebSocket, hello: Hello, lang: Lang, say: Send) -> Visit:
         id = socket.path_params["id"]
+        await self._classes.locate(id)  # it may have left memory before the `hello`
         role = (
             await self._classes.role_of(self._classes.get(id), socket.cookies) if hello.role == LEAD else ""
         )

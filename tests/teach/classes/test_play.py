@@ -196,7 +196,7 @@ def test_whoever_has_no_node_predicts_and_the_class_sees_how_well(play: Play) ->
         assert zoe.until("you", predicted=2)["foresaw"] == 1
     session = held.served.classes.get(held.id)
     again = Session(session.class_facts, session.keeper, None)
-    again.restore(held.served.work(session.keeper.load())[-1])
+    again.restore(held.served.work(session.keeper.load(session.id)))
     assert again.state.people["p3"].foresaw == 1, "it is kept"
 
 
