@@ -139,7 +139,7 @@ function rebaseList(from, to, now) {
 }
 
 /** Gives an object other fields. It stays the same object, so that a part stays chosen and keeps the focus.
- * @param {Record<string, unknown>} target @param {object} fields */
+ * @param {any} target @param {object} fields */
 export function refill(target, fields) {
   for (const name of Object.keys(target)) delete target[name];
   return Object.assign(target, fields);
