@@ -23,8 +23,10 @@ MOST_PARTS = 200_000
 _STRING = re.compile(r'"[^"\\]*+(?:\\.[^"\\]*+)*+"?', re.DOTALL)
 _HALF = re.compile(r"\\u[dD][89a-fA-F]\w\w")
 """Half a character: JSON writes one beyond U+FFFF as two escapes."""
-_WHOLE = re.compile(r"\\(?:u[dD][89abAB]\w\w\\u[dD][c-fC-F]\w\w|[^u])", re.DOTALL)
-"""Two such escapes, or one of another kind, as that of a backslash."""
+_WHOLE = re.compile(
+    r"(?:[^\\]++|\\u[dD][89abAB]\w\w\\u[dD][c-fC-F]\w\w|\\(?!u[dD][89a-fA-F]\w\w).)*+", re.DOTALL
+)
+"""JSON up to its first half that is not one of a pair."""
 _LONG_NUMBER = re.compile(rf"(?<!\d)\d{{{MOST_DIGITS + 1}}}")
 """Looked for only where a number begins, which takes a time that grows no faster than the text."""
 _FINITE = re.compile(
@@ -55,7 +57,7 @@ def check_json(text: str) -> None:
         brackets = filter(_LEVEL.__contains__, _STRING.sub("", text))
         if max(accumulate(map(_LEVEL.__getitem__, brackets)), default=0) > DEEPEST:
             raise Refused("too-deep", most=DEEPEST)
-    if _HALF.search(text) and (half := _HALF.search(_WHOLE.sub(lambda it: " " * len(it[0]), text))):
+    if _HALF.search(text) and (whole := _WHOLE.match(text)) and (half := _HALF.match(text, whole.end())):
         raise at_place(text, half.start(), Refused("no-character", what=half[0]))
     if _LONG_NUMBER.search(text):
         for field, digits in _long_numbers(text):
