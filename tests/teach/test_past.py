@@ -121,9 +121,9 @@ def test_a_class_that_a_request_still_uses_is_not_read_a_second_time():
 def use_after_unloading(holder, other):
     """`other` is the server that people ask."""
     homework, term = Homework(holder), Term(holder)
-    ada, ben = homework.student(), term.student("Ben")
+    homework.student()
+    ben = term.student("Ben")
     held = term.hold_class(ben)
-    ada.answer()
     results, marks = homework.get().json(), term.rows()
     unload(holder)
     assert homework.get().json()["students"] == results["students"]
@@ -185,6 +185,18 @@ def test_expired_classes_are_deleted_with_one_purge(sample, tmp_path, monkeypatc
         served.work(served.classes.sweep(in_days(40)))
         assert not column(served, "SELECT class FROM class_fact")
     assert len(purged) == len(["class", "class_fact", "lti_seat"])
+
+
+def test_a_student_and_a_course_are_deleted_with_one_purge_each(monkeypatch):
+    with serving(live=False) as served:
+        term = Term(served)
+        ada = term.student()
+        for _ in range(3):
+            term.hold_class(ada)
+        purged = []
+        monkeypatch.setattr(served.database, "purge", lambda *tables: purged.extend(tables) or 0)
+        assert (term.delete(f"/students/{ada.id}"), term.delete()) == (204, 204)
+        assert purged.count("class_fact") == 2
 
 
 def test_a_class_that_its_deadline_keeps_is_read_once_until_that_changes(monkeypatch):

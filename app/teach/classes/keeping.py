@@ -129,12 +129,11 @@ class Keeper:
         rows = await self._db.read("SELECT number, fact FROM class_fact WHERE class = ? ORDER BY number", id)
         return await asyncio.to_thread(lambda: {number: unpack(text.encode()) for number, text in rows})
 
-    def overwrite(self, id: str, facts: dict[int, Fact]) -> int:
-        """Replace these facts, and leave no copy of what they said."""
+    def overwrite(self, id: str, facts: dict[int, Fact]) -> None:
+        """Replace these facts. Copies of what they said may stay in the file until `purge`."""
         for number, fact in facts.items():
             change = "UPDATE class_fact SET fact = ? WHERE class = ? AND number = ?"
             self._db.write(change, pack(fact).decode(), id, number)
-        return self._db.purge("class_fact")
 
     async def role_of(self, c: ClassFacts, teachers: Collection[str], assistant: str) -> Role:
         """Return what teachers' tokens, or that of a course's assistants, make somebody in the class."""
@@ -170,8 +169,11 @@ class Keeper:
         self._db.write("DELETE FROM class WHERE id = ?", id)
         release(self._db, id)
 
-    def purge(self) -> None:
-        self._db.purge("class", "class_fact", "lti_seat")
+    def purge(self) -> int:
+        """Remove the fragments of what was deleted, and return the write to wait for. This takes as long as
+        writing all other classes anew, so call it once for many deletions."""
+        self._db.write("DELETE FROM class_erasure WHERE class NOT IN (SELECT id FROM class)")
+        return self._db.purge("class", "class_fact", "lti_seat")
 
     async def load(self, id: str) -> StoredClass | None:
         rows = await self._db.read(f"SELECT {COLUMNS} FROM class WHERE id = ?", id)

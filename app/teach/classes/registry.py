@@ -402,10 +402,12 @@ class Classes:
 
     # -- the end ---------------------------------------------------------------------------------------------
 
-    async def forget(self, session: Session) -> None:
+    async def forget(self, session: Session, purge: bool = True) -> None:
+        """Delete a class. Whoever deletes many calls `Keeper.purge` once, after the last."""
         session.check_storable()
         self._delete(session)
-        session.keeper.purge()
+        if purge:
+            session.keeper.purge()
         await session.keep()
 
     def _delete(self, session: Session) -> None:
@@ -451,7 +453,6 @@ class Classes:
         self._loaded.release_unused(at)
 
     async def _forget_expired(self, at: int, since: int) -> None:
-        """Purge once for all, because that takes as long as writing all other classes anew."""
         has_deleted = False
         try:
             for id in await self._keeper.unused_since(since, since - FORGOTTEN):
@@ -466,12 +467,10 @@ class Classes:
         session = self.sessions.get(id) or (home and await self._fetch(home))
         if session is None or session.links:
             return False
-        session.check_storable()
         if not self.has_expired(session, at):
             session.keeper.note_deadline(id, session.state.last_deadline)
             return False
-        self._delete(session)
-        await session.keep()
+        await self.forget(session, purge=False)
         log.warning("Class %s is deleted, as QUORUMSCOPE_CLASS_DAYS says.", id)
         return True
 

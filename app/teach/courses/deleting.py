@@ -14,9 +14,10 @@ from contextlib import suppress
 from app.settings import Settings
 from app.storage.database import Database, HeldElsewhere, NotKept, keep
 from app.teach.classes.erasing import erase
+from app.teach.classes.keeping import Keeper
 from app.teach.classes.plans import Plans
 from app.teach.classes.registry import Classes
-from app.teach.classes.session import wall_milliseconds
+from app.teach.classes.session import Session, wall_milliseconds
 from app.teach.classes.state import DAY
 from app.teach.courses.course import courses_ended_before
 from app.teach.courses.seats import BY_HAND, unlink
@@ -78,16 +79,31 @@ async def delete_student(db: Database, classes: Classes, course: str, student: s
 
 async def erase_from_classes(db: Database, classes: Classes) -> None:
     """Carry out the erasures in all classes that no other server holds."""
-    for id, person in await db.read("SELECT class, person FROM class_erasure"):
-        with suppress(HeldElsewhere, NotKept):
-            await classes.locate(id)
-            if (session := classes.sessions.get(id)) and person.startswith(UNLINK):
-                await unlink(session, person.removeprefix(UNLINK))
-            elif session:
-                await (erase(session, person) if person else classes.forget(session))
-            elif await db.read("SELECT 1 FROM class WHERE id = ?", id):
-                continue
-            await keep(db, db.write("DELETE FROM class_erasure WHERE class = ? AND person = ?", id, person))
+    has_deleted = False
+    try:
+        for id, person in await db.read("SELECT class, person FROM class_erasure"):
+            with suppress(HeldElsewhere, NotKept):
+                await classes.locate(id)
+                if session := classes.sessions.get(id):
+                    has_deleted |= not person.startswith(UNLINK)
+                    await _carry_out(classes, session, person)
+                elif await db.read("SELECT 1 FROM class WHERE id = ?", id):
+                    continue
+                done = "DELETE FROM class_erasure WHERE class = ? AND person = ?"
+                await keep(db, db.write(done, id, person))
+    finally:
+        purged = Keeper(db).purge() if has_deleted else 0
+    with suppress(HeldElsewhere):
+        await db.wait_until_settled(purged)
+
+
+async def _carry_out(classes: Classes, session: Session, person: str) -> None:
+    if person.startswith(UNLINK):
+        await unlink(session, person.removeprefix(UNLINK))
+    elif person:
+        await erase(session, person)
+    else:
+        await classes.forget(session, purge=False)
 
 
 async def sweep(db: Database, classes: Classes, settings: Settings, now: int) -> None:
