@@ -8,9 +8,11 @@ from app.rooms import wire
 from app.rooms.room import Room
 from app.teach.classes import views
 from app.teach.classes.ballots import ballots_of_nodes
+from app.teach.classes.disclosure import key_of, shown_part
 from app.teach.classes.plan import SlidePart
 from app.teach.classes.position import locate
 from app.teach.classes.position_views import public_warning, view_for_desk, view_of_screen
+from app.teach.classes.practice.views import sheet_for
 from app.teach.classes.screen import Lecture
 from app.teach.classes.slides import view_of_slide
 from app.teach.classes.state import ClassState
@@ -47,12 +49,17 @@ def screen(state: ClassState, room: Room | None, lecture: Lecture | None) -> str
 
 def slide(state: ClassState) -> str:
     """Return the message with the slide that the class is at, or "" in another part."""
-    progress = state.progress
-    if not isinstance(progress.part, SlidePart) or state.is_live or state.ended:
+    part = shown_part(state)
+    if not isinstance(part, SlidePart) or state.ended:
         return ""
-    if progress.part.hidden and not progress.begun:
-        return ""
-    return wire.message("slide", part=progress.at, **view_of_slide(progress.part))
+    return wire.message("slide", part=state.progress.at, **view_of_slide(part))
+
+
+def sheet(state: ClassState, seat: str) -> str:
+    """Return the message with that seat's practice question, or "" if it has none."""
+    question = state.question
+    found = question and sheet_for(question, seat, bool(key_of(state, question, "screens")))
+    return wire.message("sheet", **found) if found else ""
 
 
 def arrivals(state: ClassState) -> str:

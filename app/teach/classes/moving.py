@@ -6,9 +6,9 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from app.teach.classes.events import Move, Present, Revise, Warn, Withdraw
-from app.teach.classes.questions import change_question
+from app.teach.classes.questions import change_question, reworded_for
 from app.teach.classes.rules import Audience, apply
-from app.teach.classes.state import ClassState
+from app.teach.classes.state import ClassState, Question
 
 EVERYBODY = Audience(public=True, at_once=True)
 
@@ -28,7 +28,19 @@ def _cursor(state: ClassState) -> tuple[object, ...]:
 
 @apply.register
 def _(event: Move, state: ClassState, by: str, at: int) -> tuple[ClassState, Audience]:
-    return replace(state, position=event, visit=state.visit + 1), EVERYBODY
+    part, _, name = event.screen.partition("/")
+    step, is_in_step, _ = name.partition("/")
+    seen = state.steps_seen | {(int(part), step)} if is_in_step else state.steps_seen
+    questions = tuple(_after_move(it, event) for it in state.questions)
+    state = replace(state, position=event, visit=state.visit + 1, steps_seen=seen, questions=questions)
+    return state, replace(EVERYBODY, people=reworded_for(state.question))
+
+
+def _after_move(question: Question, move: Move) -> Question:
+    """Return the question after a move. A run that the class leaves early has not shown its answer."""
+    if question.id == move.question:
+        return replace(question, run=move.run)
+    return replace(question, run="") if question.run == "ends" else question
 
 
 @apply.register

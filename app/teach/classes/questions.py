@@ -48,6 +48,11 @@ def change_question(state: ClassState, **changes: Any) -> ClassState:
     return replace(state, questions=tuple(questions))
 
 
+def reworded_for(question: Question | None) -> tuple[str, ...]:
+    """Return the students whose pages may get their own answers in other words when the key is released."""
+    return tuple(question.marks()) if question and (question.grouped or question.spellings) else ()
+
+
 def _is_planned(state: ClassState, event: Ask) -> bool:
     """Return whether this is the question of the part of the plan that the class is in."""
     part = state.part
@@ -112,11 +117,11 @@ def _(event: Reveal, state: ClassState, by: str, at: int) -> tuple[ClassState, A
     question = _open_question(state)
     truth = question.truth if event.truth is None else _parse_answer(state, question, event.truth)
     is_revealed = question.phase == "revealed"
-    if is_revealed and truth == question.truth and not question.awaits_run:
+    if is_revealed and truth == question.truth and not question.awaits_run and question.run != "goes-on":
         raise Refused("class-revealed")
-    people = tuple(question.answers) if question.grouped else ()
+    people = reworded_for(question)
     awaits_run = question.awaits_run and not is_revealed
-    state = change_question(state, phase="revealed", truth=truth, awaits_run=awaits_run)
+    state = change_question(state, phase="revealed", truth=truth, awaits_run=awaits_run, run="")
     return state, Audience(public=True, at_once=True, people=people)
 
 
@@ -169,7 +174,10 @@ def with_answer(state: ClassState, person: str, value: str, at: int) -> ClassSta
 def _(event: Answer, state: ClassState, by: str, at: int) -> tuple[ClassState, Audience]:
     """Record an answer. While the question is open, one may answer as often as one likes: the last one
     counts, and nobody is asked to be quick."""
-    value = _parse_answer(state, question_to_answer(state, event.question), event.value)
+    question = question_to_answer(state, event.question)
+    value, place = _parse_answer(state, question, event.value), f"{len(question.votes) - 1} {by}"
+    if question.kind == "text" and (place in question.spellings or as_text(event.value) != value):
+        state = change_question(state, spellings=question.spellings | {place: as_text(event.value)})
     return with_answer(state, by, value, at), Audience(public=True, people=(by,))
 
 

@@ -7,6 +7,7 @@ from typing import Any, Literal
 import msgspec
 
 from app.teach.classes.events import Ask, Improvise, Present
+from app.teach.classes.events.lecture import RunState
 from app.teach.classes.state import ClassState, Question
 
 Kind = Literal[
@@ -54,6 +55,11 @@ class Screen(msgspec.Struct, frozen=True):
     """Of its part."""
     timer: str = ""
     """At an experiment's other ending, the command of the timer that joins the marks of its pose."""
+
+    def run_state(self, is_back: bool) -> RunState:
+        if "runGoesOn" in self.content:
+            return "goes-on"
+        return "ends" if self.clip and self.clip.start < self.clip.end and not is_back else ""
 
     @property
     def id(self) -> str:

@@ -11,6 +11,7 @@ from msgspec.structs import replace
 
 from app.learn.tasks.attempt import Attempt, is_complete
 from app.teach.classes.events import AnswerOutcome, Assign, Improvise, Move, Place, Pose, Variant, Watched
+from app.teach.classes.events.lecture import RunState
 from app.teach.classes.plan import AnyPart, ExplorePart, LessonPart, Plan, QuestionPart, shows_cluster
 from app.teach.classes.wording import Kind, Wordings
 from app.texts import Lang
@@ -135,6 +136,10 @@ class Question(msgspec.Struct, frozen=True):
     """Whether it asks how the story on the screens ends."""
     awaits_run: bool = False
     """Whether its `truth` and `reason` are still secret, because that story has yet to show them."""
+    run: RunState = ""
+    """Of a prepared question: how far the screens have played the run that answers it."""
+    spellings: dict[str, str] = {}
+    """Free answers as they were typed, by `VOTE PERSON`, where they are counted in other words."""
     link: str = ""
     outcome: str | None = None
     """Where timing decides: the answer that its run shows,"""
@@ -160,6 +165,11 @@ class Question(msgspec.Struct, frozen=True):
 
     def last_answer(self, person: str) -> str | None:
         return next((vote[person] for vote in reversed(self.votes) if person in vote), None)
+
+    def own_words(self, person: str, vote: int = -1) -> str | None:
+        """Return an answer as it was typed. A right one is stored as the key is spelled, which tells."""
+        vote %= len(self.votes)
+        return self.spellings.get(f"{vote} {person}", self.votes[vote].get(person))
 
     def mark_of(self, person: str) -> str:
         """Return `right` or `wrong` for a student's last answer, `said` if the question has no right answer,
@@ -326,6 +336,8 @@ class ClassState(msgspec.Struct, frozen=True):
     """What students type waits for the lead before others see it."""
     position: Move | None = None
     """The screen that the class is at. Without one, app/teach/classes/position.py derives it."""
+    steps_seen: frozenset[tuple[int, str]] = frozenset()
+    """The steps of lessons that the screens have shown, each with its part."""
     visit: int = 0
     """Counts the moves to a screen, so that pages notice a return to the same one."""
     turn: int = 0

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from typing import Any, TypeVar
 
 import msgspec
 from msgspec.structs import replace
 
 from app.teach.classes.ballots import said_by
+from app.teach.classes.disclosure import Explain, key_of, shown_part
 from app.teach.classes.plan import (
     AnyPart,
     BreakPart,
@@ -21,8 +22,7 @@ from app.teach.classes.plan import (
 )
 from app.teach.classes.practice.views import diagnoses_of, result_of_round, sheet_for, view_of_round
 from app.teach.classes.released import response_of, solved_at_home, solved_challenges
-from app.teach.classes.state import ClassState, Person, Progress, Question
-from app.texts import Lang
+from app.teach.classes.state import ClassState, Person, Question
 
 T = TypeVar("T")
 MOST_SHARED = 30
@@ -57,7 +57,7 @@ def view_for_all(state: ClassState) -> dict[str, Any]:
         "players": {p.node: _view_of_person(p) for p in state.people.values() if p.node},
         "driver": _view_of_person(state.people[state.driver]) if state.driver else None,
         "question": _question(state, state.question, here) if state.question else None,
-        "plan": _progress(state.progress, state.part) if state.part else None,
+        "plan": _progress(state, state.part) if state.part else None,
         "isLive": state.is_live,
         "shared": _shared_questions(state) if state.shares else None,
         "cluster": state.shows_cluster,
@@ -87,8 +87,9 @@ def _without_removed(state: ClassState) -> ClassState:
     return replace(state, questions=tuple(map(counted, state.questions))) if removed else state
 
 
-def _progress(progress: Progress, part: AnyPart) -> dict[str, Any]:
-    text = part.text if isinstance(part, ExplorePart | VoicesPart | BreakPart) else {}
+def _progress(state: ClassState, part: AnyPart) -> dict[str, Any]:
+    progress, shown = state.progress, shown_part(state)
+    text = shown.text if isinstance(shown, ExplorePart | VoicesPart | BreakPart) else {}
     return {
         "at": progress.at,
         "of": len(progress.plan.parts),
@@ -147,14 +148,16 @@ def _question(state: ClassState, q: Question, here: Iterable[Person]) -> dict[st
     }
     if q.phase != "revealed":
         return shown
-    if q.awaits_run:
+    key = key_of(state, q, "screens")
+    if key is None:
         votes = _on_the_wall(state, replace(q, truth=None))
-        return shown | votes | {"explanation": {}, "explained": False, "awaitsRun": True}
+        waits = {"awaitsRun": True} if q.awaits_run else {}
+        return shown | votes | {"explanation": {}, "explained": False} | waits
     return (
         shown
         | _on_the_wall(state, q)
-        | {"explanation": state.explanation_of(q), "explained": q.id == state.explained}
-        | ({} if q.outcome is None else {"outcome": q.outcome})
+        | {"explanation": key.explanation, "explained": q.id == state.explained}
+        | ({} if key.outcome is None else {"outcome": key.outcome})
     )
 
 
@@ -183,10 +186,7 @@ def _result(state: ClassState, q: Question) -> dict[str, Any]:
 
 def view_for_person(state: ClassState, person: Person) -> dict[str, Any]:
     q = state.question
-    answer = q.answers.get(person.id) if q and not q.practice else None  # that would be its grade
-    if q and answer is not None and q.phase == "revealed":
-        counted = q.counted_as(answer)  # in its own words before
-        answer = counted if q.is_public(counted) or q.is_right(counted) else answer
+    answer = _own_answer(state, q, person.id) if q else None
     return {
         "id": person.id,
         "number": person.number,
@@ -206,7 +206,7 @@ def view_for_person(state: ClassState, person: Person) -> dict[str, Any]:
         "predicted": person.predicted,
         "foresaw": person.foresaw,
         "wants": [w.id for w in state.written if person.id in w.votes],
-        "first": q.votes[0].get(person.id) if q and len(q.votes) > 1 else None,
+        "first": _first_answer(state, q, person.id) if q and len(q.votes) > 1 else None,
         "merged": bool(person.merged_into),
         "response": _response(q, person.id) if q else None,
         "percent": person.time_percent,
@@ -214,14 +214,28 @@ def view_for_person(state: ClassState, person: Person) -> dict[str, Any]:
     }
 
 
+def _first_answer(state: ClassState, q: Question, person: str) -> str | None:
+    return q.votes[0].get(person) if key_of(state, q, "screens") else q.own_words(person, 0)
+
+
+def _own_answer(state: ClassState, q: Question, person: str) -> str | None:
+    """Return a student's answer, and after the reveal the answer that it is counted with."""
+    if q.practice or person not in q.answers:  # a round's answer is its grade
+        return None
+    if q.phase != "revealed":
+        return q.own_words(person)
+    counted = q.counted_as(q.answers[person])
+    if key_of(state, q, "screens"):
+        return counted if q.is_public(counted) or q.is_right(counted) else q.answers[person]
+    return counted if replace(q, truth=None).is_public(counted) else q.own_words(person)
+
+
 def _response(q: Question, person: str) -> dict[str, Any] | None:
     response = response_of(q.practice, person)
     return None if response is None else {"question": q.id, "value": response}
 
 
-def answers_of(
-    state: ClassState, person: str, explain: Callable[[Question], dict[Lang, str]]
-) -> list[dict[str, Any]]:
+def answers_of(state: ClassState, person: str, explain: Explain) -> list[dict[str, Any]]:
     """Return every question with that student's last answer; and what is right, once that is no secret."""
     return [
         {
@@ -230,17 +244,22 @@ def answers_of(
             "choices": q.choices,
             "messages": q.messages,
             "words": msgspec.to_builtins(q.words),
-            "answer": q.last_answer(person) if is_known or not q.practice else None,
-            "truth": q.truth if is_known else None,
-            "right": is_known and q.mark_of(person) == "right",
-            "explanation": explain(q) if is_known else {},
-            "sheet": _plain(sheet_for(q, person, is_known)),
+            "answer": q.last_answer(person) if key else _last_words(q, person),
+            "truth": key.truth if key else None,
+            "right": bool(key) and q.mark_of(person) == "right",
+            "explanation": key.explanation if key else {},
+            "sheet": _plain(sheet_for(q, person, bool(key))),
             "predicts": q.predicts,
-            "link": q.link if is_known else "",
+            "link": key.link if key else "",
         }
         for q in state.questions
-        for is_known in [state.ended or (q.phase == "revealed" and not q.awaits_run)]
+        for key in [key_of(state, q, "own-answers", explain)]
     ]
+
+
+def _last_words(q: Question, person: str) -> str | None:
+    votes = [number for number, vote in enumerate(q.votes) if person in vote]
+    return q.own_words(person, votes[-1]) if votes and not q.practice else None
 
 
 def _plain(value: object) -> Any:

@@ -255,7 +255,10 @@ class Conductor:
             play_scenario(room, screen.clip)
         elif room and screen.clip:
             _run_to(room, screen, supplies.run)
-        session.say(LEAD, Move(screen.id, room.tree.current.id if room else "", show.is_back))
+        move = Move(screen.id, room.tree.current.id if room else "", show.is_back)
+        if asked := question_of(session.state, screen):
+            move = replace(move, question=asked.id, run=screen.run_state(show.is_back))
+        session.say(LEAD, move)
 
     def _show_ending(self, ending: Ending) -> None:
         """Go from an experiment's pose to the end of its run, unless the room has deleted that branch."""

@@ -3,7 +3,7 @@ solution."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from typing import Any
 from urllib.parse import urlencode
@@ -15,12 +15,14 @@ from app.learn.lessons.compiled import picture_of, planned_in
 from app.learn.lessons.lesson import Lesson
 from app.learn.lessons.runner import Moment, Run, Span
 from app.learn.lessons.words import parts, spoken_text
+from app.learn.tasks.choices import Choices
 from app.sim.commands import Partition
 from app.sim.errors import Refused
 from app.sim.grammar import parse
 from app.teach.classes.events import Ask
 from app.teach.classes.plan import LessonPart
 from app.teach.classes.screen import Clip, Kind, Screen
+from app.teach.classes.state import Question
 from app.teach.classes.wording import LONGEST_CHOICE, LONGEST_TEXT, MOST_CHOICES, Wording
 from app.teach.lecture.lesson_rooms import steps_between
 from app.teach.lecture.lesson_steps import step_of
@@ -43,10 +45,12 @@ def hideable_in(lesson: Lesson) -> set[str]:
     return {step.id for step in steps} | votes | {f"{step.id}/challenge" for step in steps if step.challenge}
 
 
-def lesson_screens(number: int, part: LessonPart, run: Run) -> list[Screen]:
+def lesson_screens(number: int, part: LessonPart, run: Run, asked: Sequence[Question] = ()) -> list[Screen]:
     """Return the screens of a part. The first is the lesson's title."""
     held = steps_between(run.lesson, part)
-    steps = [_Step(number, part, run, span) for span in run.spans if span.step.id in held]
+    by_step = {it.step: it for it in asked if it.part == number}
+    spans = (span for span in run.spans if span.step.id in held)
+    steps = [_Step(number, part, run, span, by_step.get(span.step.id)) for span in spans]
     return [steps[0].title(), *(screen for step in steps for screen in step.screens())]
 
 
@@ -61,7 +65,8 @@ def _partitions(lesson: Lesson) -> list[list[list[str]]]:
 
 
 class _Step:
-    def __init__(self, number: int, part: LessonPart, run: Run, span: Span) -> None:
+    def __init__(self, number: int, part: LessonPart, run: Run, span: Span, asked: Question | None) -> None:
+        self._asked = asked
         self._number, self._part, self._run, self._span = number, part, run, span
         self._id = span.step.id
         self._partitions = _partitions(run.lesson)
@@ -157,17 +162,32 @@ class _Step:
         if ask.kind == "message":  # which is tapped on the ring
             shown["picture"] = ""
         vote = replace(self._screen("vote", "vote", self._beginning, shown), question=ask)
-        outcome = {"outcome": predict.get("outcome")}
-        reasons = outcome | {"reveal": predict["reveal"], "why": predict["why"]}
+        order = self._order_as_asked(ask)
+        outcome = {
+            "outcome": next((str(i) for i, id in enumerate(order) if id == predict.get("outcome")), None)
+        }
+        why_not = {str(index): it for index, it in enumerate(predict["why"])}
+        reasons = outcome | {"reveal": predict["reveal"], "why": [why_not.get(id, {}) for id in order]}
         why = self._adding(self._following(sentences[-1], "why", "explanation"), predict=reasons)
         why = replace(why, words=predict["reveal"], question=ask)
         if self._hides("vote"):
             why = self._without_question(why)
         else:
-            sentences = [replace(self._adding(it, predict=outcome), question=ask) for it in sentences]
-            sentences[:-1] = [replace(it, content=it.content | {"runGoesOn": True}) for it in sentences[:-1]]
+            *earlier, last = (replace(self._adding(it, predict={}), question=ask) for it in sentences)
+            earlier = [replace(it, content=it.content | {"runGoesOn": True}) for it in earlier]
+            sentences = [*earlier, self._adding(last, predict=outcome)]
         explanations = [why] if any(why.words.values()) else []
         return [self._switched(vote, "vote"), *sentences, *explanations]
+
+    def _order_as_asked(self, ask: Ask) -> list[str]:
+        """Return the lesson's index of each choice that the class has voted on. They differ if the lesson was
+        replaced after the vote began."""
+        choices, asked = Choices.first(ask.words["en"].choices), self._asked
+        if asked is None or asked.kind != "choices" or "en" not in asked.words:
+            return choices.ids
+        words = asked.words["en"].choices
+        key, asked_key = (None if it.truth is None else int(it.truth) for it in (ask, asked))
+        return choices.edited(words, choices.guess_hints(words, key, asked_key)).ids
 
     def _without_question(self, why: Screen) -> Screen:
         """Return an explanation as one more sentence under the picture, for a step whose vote is skipped."""

@@ -8,6 +8,7 @@ from app.learn.lessons.compiled import direction_of, lanes_of
 from app.learn.lessons.runner import Run, Span
 from app.learn.lessons.terms import known_messages
 from app.learn.lessons.words import StepTexts, parts, spoken_text
+from app.teach.classes.disclosure import has_secrets_after
 from app.texts import LANGS, Lang
 
 
@@ -69,9 +70,8 @@ def _name_for_students(run: Run, span: Span) -> str:
     lesson, step = run.lesson, span.step
     if not lesson.is_custom:
         return lesson.name
-    later = lesson.about.step[lesson.about.step.index(step) + 1 :]
-    has_secrets = any(it.predict or lesson.texts[lang].step[it.id].notes for it in later for lang in LANGS)
-    return lesson.name if step.challenge and step.challenge.shop and not has_secrets else ""
+    is_in_shop = step.challenge and step.challenge.shop
+    return lesson.name if is_in_shop and not has_secrets_after(lesson, step.id) else ""
 
 
 def _predict(span: Span, texts: dict[Lang, StepTexts]) -> dict[str, Any] | None:

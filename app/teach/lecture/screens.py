@@ -66,7 +66,7 @@ def _screens_of(number: int, part: AnyPart, shelf: Shelf, asked: Sequence[Questi
     title = title_of(part, shelf)
     match part:
         case LessonPart():
-            return lesson_screens(number, part, shelf.run(part.lesson))
+            return lesson_screens(number, part, shelf.run(part.lesson), asked)
         case BuildPart():
             return list(build_screens(number, asked))
         case ScenarioPart():

@@ -3,17 +3,20 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Container
 from itertools import takewhile
 from typing import Any
 from urllib.parse import urlencode
 
 from fastapi import Request
 
+from app.learn.lessons.lesson import Lesson
 from app.learn.lessons.shelf import Shelf
 from app.learn.lessons.words import spoken_text
 from app.learn.tasks.challenge import challenge_id
 from app.rooms.hub import Hub
 from app.sim.errors import Refused
+from app.teach.classes.disclosure import may_name, reached_parts
 from app.teach.classes.events import SERVER, Planned, Reach
 from app.teach.classes.images import Images
 from app.teach.classes.plan import (
@@ -47,6 +50,9 @@ from app.teach.lecture.part_rooms import (
 from app.teach.lecture.screens import title_of
 from app.teach.web.plan_links import check_runs, check_sizes, naming_part
 from app.texts import LANGS
+
+UNTITLED_KINDS, UNTITLED_UNTIL_REACHED = ("question", "slide", "experiment"), ("explore", "voices", "break")
+"""Of the parts in an agenda."""
 
 
 def check_plan(plan: Plan, shelf: Shelf) -> None:
@@ -146,17 +152,20 @@ def _challenges(part: AnyPart, shelf: Shelf) -> dict[str, int]:
     return {f"{part.lesson}/{id}": number for number, id in steps if lesson.step(id).challenge}
 
 
-def agenda(plan: Plan, shelf: Shelf) -> list[dict[str, Any]]:
+def agenda(plan: Plan, shelf: Shelf, reached: Container[int] | None = None) -> list[dict[str, Any]]:
     """Return the outline of the plan without the texts of its questions and slides. Everybody gets the
-    agenda, so it must not tell what will be asked. Slides that follow each other are one line."""
+    agenda, so it must not tell what will be asked. That of a class has a teacher's other texts only for the
+    `reached` parts. Slides that follow each other are one line."""
     lines: list[dict[str, Any]] = []
-    for line in (line for line in outline(plan, shelf) if line["minutes"]):
+    for number, line in enumerate(outline(plan, shelf)):
+        if not line["minutes"]:
+            continue
         if lines and line["kind"] == lines[-1]["kind"] == "slide":
             lines[-1]["minutes"] += line["minutes"]
-        else:
-            lines.append(
-                line | {"title": {}} if line["kind"] in ("question", "slide", "experiment") else line
-            )
+            continue
+        is_ahead = reached is not None and number not in reached
+        is_secret = line["kind"] in UNTITLED_KINDS or (is_ahead and line["kind"] in UNTITLED_UNTIL_REACHED)
+        lines.append(line | {"title": {}} if is_secret else line)
     return lines
 
 
@@ -175,21 +184,22 @@ def picture(plan: Plan, shelf: Shelf) -> str:
     return ""
 
 
-def reached_parts(state: ClassState) -> dict[int, AnyPart]:
-    """Return the parts up to the last one that the class came to, by number, without the hidden ones."""
-    progress = state.progress
-    reached = state.parts if state.alone else state.parts[: max([progress.at, *progress.rooms]) + 1]
-    return {number: part for number, part in enumerate(reached) if not part.hidden}
-
-
 def reached_slides(state: ClassState) -> list[dict[str, Any]]:
     return [view_of_slide(it) for it in reached_parts(state).values() if isinstance(it, SlidePart)]
 
 
 def challenges(state: ClassState, shelf: Shelf) -> dict[str, list[str]]:
-    """Return the challenges of each lesson of the class, by step."""
-    found = {name: shelf.lesson(name).about.step for name in state.lessons}
-    return {name: [step.id for step in steps if step.challenge] for name, steps in found.items()}
+    """Return the challenges of each lesson of the class, by step. Nobody can open a lesson that the class has
+    ended without releasing, so it has only those that somebody has solved."""
+    found = {}
+    for lesson in map(shelf.lesson, state.lessons):
+        steps = [step.id for step in lesson.about.step if step.challenge]
+        if state.ended and not may_name(state, lesson):
+            steps = [
+                it for it in steps if any(is_solved(state, p.id, lesson.name, it) for p in state.students)
+            ]
+        found[lesson.name] = steps
+    return found
 
 
 def challenge_list(state: ClassState, shelf: Shelf) -> list[dict[str, Any]]:
@@ -223,14 +233,21 @@ def challenges_with_solvers(state: ClassState, shelf: Shelf, among: list[str]) -
     ]
 
 
+def own_challenges(state: ClassState, shelf: Shelf, student: str) -> list[dict[str, Any]]:
+    """Return `challenges_with_solvers` as that student gets them."""
+    named = {it.name for it in named_lessons(state, shelf)}
+    return [it for it in challenges_with_solvers(state, shelf, [student]) if it["lesson"] in named]
+
+
+def named_lessons(state: ClassState, shelf: Shelf) -> list[Lesson]:
+    return [it for it in map(shelf.lesson, state.lessons) if may_name(state, it)]
+
+
 def homework(state: ClassState, shelf: Shelf, student: str) -> list[dict[str, Any]]:
-    """Return the lessons to go through again, with their challenges and those that the student has met. A
-    teacher's own lesson is listed only after the class, because its name leads to its keys."""
-    found = []
-    for name, steps in challenges(state, shelf).items():
-        if shelf.lesson(name).is_custom and not state.ended:
-            continue
-        title = {lang: texts.title for lang, texts in shelf.lesson(name).texts.items()}
-        done = [step for step in steps if is_solved(state, student, name, step)]
-        found.append({"name": name, "title": title, "challenges": steps, "met": done})
+    """Return the lessons to go through again, with their challenges and those that the student has met."""
+    found, steps = [], challenges(state, shelf)
+    for lesson in named_lessons(state, shelf):
+        name, title = lesson.name, {lang: texts.title for lang, texts in lesson.texts.items()}
+        done = [step for step in steps[name] if is_solved(state, student, name, step)]
+        found.append({"name": name, "title": title, "challenges": steps[name], "met": done})
     return found

@@ -36,6 +36,7 @@ from app.teach.web.class_access import (
     the_classes,
     the_conductor,
 )
+from app.teach.web.class_scores import record_final_scores
 from app.teach.web.course_access import known_teacher, plan_id, staffed_course, the_database
 from app.teach.web.course_joining import (
     Newcomer,
@@ -295,10 +296,11 @@ async def prove(proof: Proof, session: AClass, classes: SomeClasses, hub: AHub, 
 
 
 @router.post("/classes/{id}/end", status_code=204)
-async def end_class(session: Led) -> None:
+async def end_class(session: Led, request: Request) -> None:
     """For the lead: ends the class, unless it is over."""
     if not session.state.ended:
         session.say(LEAD, End())
+        await record_final_scores(session, request.app.state.lessons)
     await session.keep()
 
 

@@ -12,6 +12,7 @@ from app.learn.web.shelf import AShelf
 from app.settings import Settings
 from app.sim.errors import Refused
 from app.storage.database import Database
+from app.teach.classes.disclosure import key_of, may_name, reached_parts
 from app.teach.classes.plan import LessonPart
 from app.teach.classes.registry import seat_cookie
 from app.teach.classes.state import ClassState, Question
@@ -24,7 +25,7 @@ from app.teach.lecture.lesson_rooms import explanation_of
 from app.teach.lecture.part_rooms import brings_stage
 from app.teach.web.class_access import SomeClasses, delete_cookie, private_json
 from app.teach.web.class_lead_link import PrivateLink, with_qr_code
-from app.teach.web.class_plan import outline, reached_parts, reached_slides
+from app.teach.web.class_plan import outline, reached_slides
 from app.teach.web.course_access import (
     ACourse,
     ADatabase,
@@ -172,22 +173,21 @@ def _asked(state: ClassState, q: Question, shelf: Shelf, base: str) -> dict[str,
     if q.practice:
         pose = q.practice.pose
         return asked | {"url": f"{base}/practice/" + (f"rules/{pose.level}" if pose.level else pose.skill)}
-    return asked | (
-        {"truth": q.truth, "explanation": explanation_of(state, q, shelf)} if q.phase == "revealed" else {}
-    )
+    key = key_of(state, q, "review", lambda it: explanation_of(state, it, shelf))
+    return asked | ({"truth": key.truth, "explanation": key.explanation} if key else {})
 
 
 def _review(
     state: ClassState, title: dict[str, str], shelf: Shelf, settings: Settings, base: str
 ) -> dict[str, Any]:
     """Return the slides up to the last part that the class came to, and its clusters, without hidden parts.
-    A lesson leads to its own page, which tells the story of the run."""
+    A lesson leads to its own page, which tells the story of the run, or else to its room."""
     progress = state.progress
     if not state.parts:
         return {"slides": [], "runs": [{"title": title, "url": settings.address_of_room(progress.rooms[0])}]}
     lines, runs = outline(progress.plan, shelf), []
     for number, part in reached_parts(state).items():
-        if isinstance(part, LessonPart):
+        if isinstance(part, LessonPart) and may_name(state, shelf.lesson(part.lesson)):
             url = f"{base}/lessons/{part.lesson}" + f"#{part.first}" * bool(part.first)
             runs.append({"title": lines[number]["title"], "url": url})
         elif number in progress.rooms and brings_stage(part):

@@ -1,5 +1,6 @@
 """The agenda of a plan or a class, in a frame of somebody else's page."""
 
+from collections.abc import Container
 from typing import Annotated
 
 from fastapi import APIRouter, Path, Request
@@ -8,6 +9,7 @@ from starlette.responses import Response
 from app.learn.web.shelf import AShelf
 from app.rendering.render import render
 from app.sim.errors import Refused
+from app.teach.classes.disclosure import reached_parts
 from app.teach.classes.plan import Plan, ready_plans
 from app.teach.web.class_access import AClass
 from app.teach.web.class_plan import agenda, picture
@@ -28,16 +30,16 @@ def of_class(request: Request, shelf: AShelf, session: AClass) -> Response:
     """Show the agenda of a class, and the way into the class. Whoever has a seat finds in the class what is
     left to do at home."""
     state = session.state
-    shown = state.progress.plan
-    if state.ended:
-        return _agenda(request, shelf, shown, "over", f"/class/{session.id}")
-    return _agenda(request, shelf, shown, "class", f"/join?id={session.id}")
+    kind, act = ("over", f"/class/{session.id}") if state.ended else ("class", f"/join?id={session.id}")
+    return _agenda(request, shelf, state.progress.plan, kind, act, reached_parts(state))
 
 
-def _agenda(request: Request, shelf: AShelf, plan: Plan, kind: str, act: str) -> Response:
+def _agenda(
+    request: Request, shelf: AShelf, plan: Plan, kind: str, act: str, reached: Container[int] | None = None
+) -> Response:
     """Render a plan for another site's page. `act` is where the button leads, in a window of its own: a
     seat's cookie is for our own pages alone."""
     return render(
-        request, "embed-plan.html", later=("plans", "embed"), plan=plan, parts=agenda(plan, shelf),
+        request, "embed-plan.html", later=("plans", "embed"), plan=plan, parts=agenda(plan, shelf, reached),
         picture=picture(plan, shelf), kind=kind, act=act, theme=request.query_params.get("theme", ""),
     )  # fmt: skip

@@ -24,7 +24,7 @@ from app.teach.courses.rights import check_role
 from app.teach.courses.teachers import add_item
 from app.teach.web import class_plan
 from app.teach.web.class_access import ARole, Led, Owned, SomeClasses, private_json, renew_cookies, set_cookie
-from app.teach.web.class_scores import record_score
+from app.teach.web.class_scores import record_scores
 from app.teach.web.classes import MadeClass
 from app.teach.web.course_access import known_teacher
 from app.texts import LANGS, full_catalogue
@@ -155,9 +155,7 @@ async def set_homework(
     session.check_storable()
     session.say(LEAD, assign)
     if (assign.skills, counts) != (before.skills, before.counts_challenges):
-        for person in session.state.students:
-            if any(map(person.has_completed, person.attempts)):  # a score begins with the first point
-                record_score(session, challenges, person.id)
+        record_scores(session, challenges)
     await session.keep()
     renew_cookies(request, response, session)
 

@@ -100,7 +100,7 @@ async def homework(session: AClass, classes: SomeClasses, shelf: AShelf, request
     challenges = []
     # Before the end, students learn of a step when the class comes to it.
     if student and state.ended and state.counts_challenges:
-        challenges = await asyncio.to_thread(class_plan.challenges_with_solvers, state, shelf, [student])
+        challenges = await asyncio.to_thread(class_plan.own_challenges, state, shelf, student)
     about = {"open": state.is_open(wall_milliseconds(), student), "you": you, "challenges": challenges}
     return private_json(describe_assignment(state, student) | about)
 

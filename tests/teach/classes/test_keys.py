@@ -95,7 +95,9 @@ def test_a_lesson_of_the_operators_folder_opens_to_its_students_after_its_last_v
         lead.jump(id, "0/leader/vote")
         assert ada.post("lessons/mine/rooms", 403, step="leader")["code"] == "lesson-in-class"
         assert ada.http.get("/api/lessons/raft-election").status_code == 200
-        lead.jump(id, "0/leader/0")
+        lead.jump(id, "0/leader/0")  # its run goes on
+        assert statuses(ada) == {403}
+        lead.jump(id, "0/leader/why")
         assert statuses(ada) == {200}
 
 

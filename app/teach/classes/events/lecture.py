@@ -33,12 +33,19 @@ class Begin(Base, frozen=True, tag="begin"):
     """The class begins: the wall shows the cluster, and the time of a plan counts from now on."""
 
 
+RunState = Literal["", "goes-on", "ends"]
+"""Of the run that answers a revealed question: a later screen shows its end, or this one does."""
+
+
 class Move(Base, frozen=True, tag="move", omit_defaults=True):
-    """The class goes to a screen, whose run is in that branch. `is_back` shows it at rest."""
+    """The class goes to a screen, whose run is in that branch. `is_back` shows it at rest. `run` is
+    about the screen's `question`."""
 
     screen: str
     branch: str
     is_back: bool = False
+    question: str = ""
+    run: RunState = ""
 
 
 class Present(Base, frozen=True, tag="present", omit_defaults=True):
