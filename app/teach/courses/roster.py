@@ -236,7 +236,8 @@ def _is_header(row: Row) -> bool:
 def _heads_identifiers(row: Row, below: Row) -> bool:
     """Return whether the row is a header that names no column of names, such as `Student number, E-mail`."""
     has_heading = any(kind_of(cell) and _is_identifier(cell_at(below, at)) for at, cell in enumerate(row))
-    return has_heading and not any(map(_is_identifier, row))
+    has_only_headings = len(filled := list(filter(None, row))) > 1 and all(map(kind_of, filled))
+    return (has_heading or has_only_headings) and not any(map(_is_identifier, row))
 
 
 def _is_identifier(cell: str) -> bool:

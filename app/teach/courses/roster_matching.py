@@ -22,7 +22,7 @@ def _number(it: Person) -> str:
 
 
 def _name(it: Person) -> str:
-    return name_key(it.name)
+    return name_key(it.name) if isinstance(it, Entry) or it.has_name else ""
 
 
 def _long_number(it: Person) -> str:

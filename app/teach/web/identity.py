@@ -54,7 +54,7 @@ async def check_same_teacher(request: Request, token: str) -> None:
     """Teachers have no names, so each is called by what the link opens. An empty link is simply replaced."""
     current, other = await known_teacher(request), await teachers.teacher_with(the_database(request), token)
     if current and other and current.id != other.id and (title := await _first_title(request, current.id)):
-        other_title = await _first_title(request, other.id) or Refused("switching.teacher.empty")
+        other_title = await _first_title(request, other.id) or Refused("teacher-without-course")
         raise Refused("other-teacher", current=title, other=other_title, saved=bool(current.saved))
 
 

@@ -327,6 +327,14 @@ def test_a_roster_without_names_keeps_those_that_are_known():
     assert (ada.id, ada.name, ada.email, new.name) == ("ada", "Ada Lovelace", "ada@example.edu", "0026002")
 
 
+def test_a_roster_without_names_adds_nobody_twice_and_its_header_alone_is_refused():
+    entries = read_roster("Student number,Year\n1,3\n2,3").entries
+    known = [it for _, it in changes_by(entries, [])]
+    assert [before for before, _ in changes_by(entries, known)] == known
+    with pytest.raises(Refused, match="No names"):
+        read_roster("学号,邮箱")
+
+
 SUMMARIES = [
     "Total", "Total,3", "3,Total", "Total:,3", ",Total: 3 students", "Total,3 students", "Grand total,,",
     "78006,TOTAL", "Average,71.5", "Class average,,71.5", "Mean,70", "Number of students,3", "合计,3",
