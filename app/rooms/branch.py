@@ -7,6 +7,8 @@ from collections.abc import Collection, Mapping, Sequence
 from itertools import pairwise
 from typing import Any, Literal, NamedTuple
 
+from msgspec import Raw
+
 from app.rooms import wire
 from app.rooms.actions import Action, Actions, inherited, within_limits
 from app.rooms.story import ABSENCE_SECONDS, Disconnect, Story
@@ -16,7 +18,7 @@ from app.sim.cluster import Cluster
 from app.sim.errors import Refused
 from app.sim.simulation import Simulation
 from app.sim.timeline import Timeline
-from app.sim.trace import Event, encode_events
+from app.sim.trace import Event, encode, encode_events
 from protocols.registry import client_of
 
 SLOWEST, REALTIME = 0.001, 1.0
@@ -24,6 +26,8 @@ MAX = math.inf
 """Time leaps to the next event while a real client waits for something; else it goes on as in reality."""
 MOST_STEPPED = 4_000
 """Events after which a step ends, whatever it looks for."""
+MAX_MISSED_BYTES = 500_000
+"""Of compressed events for a viewer who returns. 5,000 ordinary ones take about a quarter of that."""
 
 
 class Control(NamedTuple):
@@ -367,7 +371,7 @@ class Branch:
             text = wire.message(
                 "snapshot",
                 branch=self.id,
-                view=line.view(),
+                view=Raw(encode(self.cluster.view())),
                 recent=line.recent_events(),
                 oldest=line.oldest_event,
                 now=line.time,
@@ -377,17 +381,14 @@ class Branch:
 
     def missed_events(self, seq: int, limit: int) -> str | None:
         """Return the message with the events after `seq`, for somebody who saw the branch up to there; None
-        if there are more than `limit`, or the branch does not have them all."""
+        if there are more than `limit`, they are very large, or the branch does not have them all."""
         self.catch_up()
         line = self.timeline
         if seq > line.head or seq + 1 < line.oldest_event or line.head - seq > limit:
             return None
-        parts: list[bytes] = []
-        while seq < line.head:
-            chunk = line.chunk(seq + 1)
-            parts.append(wire.skip_items(chunk.events_json, seq + 1 - chunk.first)[1:-1])
-            seq = chunk.last
-        return wire.batch(self.id, line.time, b"[" + b",".join(parts) + b"]")
+        if sum(map(len, line.passage(seq + 1, line.head).packed)) > MAX_MISSED_BYTES:
+            return None
+        return wire.batch(self.id, line.time, line.events_json_after(seq))
 
     def describe(self) -> dict[str, Any]:
         line = self.timeline

@@ -4,6 +4,7 @@ megabytes of state, so a large one is encoded in a thread, while its run and all
 from __future__ import annotations
 
 import asyncio
+import gc
 import time
 
 from app.sim.excerpts import cut_excerpts
@@ -35,7 +36,11 @@ class FrozenKeyframe:
         return not (self.data or self.error)
 
     async def encode_in_thread(self) -> None:
-        await asyncio.to_thread(self._encode)
+        gc.disable()  # the job's many objects all end with it, and a collection would stop every thread
+        try:
+            await asyncio.to_thread(self._encode)
+        finally:
+            gc.enable()
         if self.error:  # a user's protocol may have changed a value meanwhile that it shares with its copies
             self._encode()
 

@@ -86,11 +86,6 @@ async def read_room(database: Database, id: str) -> StoredRoom | None:
     if not rooms:
         return None
     title, config, token, life, branch, made = rooms[0]
-    commands: dict[str, Journal] = {}
-    for name, *entry in await database.read(
-        "SELECT branch, seq, time, text FROM commands WHERE room = ? ORDER BY branch, seq", id
-    ):
-        commands.setdefault(name, []).append((entry[0], entry[1], entry[2]))
     keyframes: dict[str, Keyframes] = {}
     for name, seq, data in await database.read(
         "SELECT branch, seq, data FROM keyframes WHERE room = ? ORDER BY branch, seq", id
@@ -106,6 +101,9 @@ async def read_room(database: Database, id: str) -> StoredRoom | None:
         " FROM branches WHERE room = ? ORDER BY rowid",
         id,
     )
+    journal = "SELECT seq, time, text FROM commands WHERE room = ? AND branch = ? ORDER BY seq"
+    # One query for each branch: together they can have millions of rows.
+    commands = {row[0]: await database.read(journal, id, row[0]) for row in branches}
     return StoredRoom(
         *(id, json.loads(title), json.loads(config), token, life, branch, made),
         *(branches, commands, keyframes, actions),

@@ -22,6 +22,8 @@ from app.sim.trace import Event
 
 ROUTINE_EVENTS = 10_000
 """After so many routine events in a row, the next arrival renews the branch."""
+MAX_SEARCHED_EVENTS = 15_000
+"""Of a branch that becomes the shared one. All rooms wait while they are decoded."""
 
 
 class Renewal:
@@ -62,10 +64,19 @@ class Renewal:
         """Search the history of a branch that has become the shared one, or has come back from storage."""
         branch = self._tree.current
         if branch is not self._branch:
-            line = branch.timeline
-            found = map(self._last_news_in, line.passage(line.oldest_event, line.head).chunks_backwards())
-            self._branch, self._last_news = branch, next(filter(None, found), 0)
+            self._branch, self._last_news = branch, self._search_news(branch)
         return branch
+
+    def _search_news(self, branch: Branch) -> int:
+        """Return the last news among the latest events. Older ones count as news, unless the spare has
+        vouched for them."""
+        line, spare = branch.timeline, self._tree.spare
+        first = max(line.oldest_event, line.head - MAX_SEARCHED_EVENTS)
+        found = map(self._last_news_in, line.passage(first, line.head).chunks_backwards())
+        unsearched = 0 if first == line.oldest_event else first
+        if spare is not None and spare.parent == branch.id:
+            unsearched = min(unsearched, spare.timeline.head)
+        return next(filter(None, found), unsearched)
 
     def _last_news_in(self, events: Sequence[Event]) -> int:
         return next((event.seq for event in reversed(events) if is_news(event, self._services)), 0)

@@ -15,6 +15,7 @@ from app.sim.errors import Refused
 from app.sim.show_me import at_first_sentence
 from app.sim.timeline import Timeline
 from protocols.zookeeper.state import ZooKeeperState
+from protocols.zookeeper.tree import Tree
 
 OPENING_US = 1_500_000
 """By this virtual time, a new live cluster has answered the requests of its script."""
@@ -75,18 +76,18 @@ class OpeningZnodes:
         self._config = config
 
     def count_others(self, cluster: Cluster) -> int:
-        paths = _paths_in(cluster)
-        return len(paths and paths - self._paths)
+        """Return how many znodes somebody has made, on the server that has most."""
+        trees = _trees_in(cluster)
+        return max((len(tree) - sum(path in tree for path in self._paths) for tree in trees), default=0)
 
     @cached_property
     def _paths(self) -> set[str]:
         line = Timeline(self._config)
         while line.sim.next_step < len(self._config.script) and line.time < LONGEST_SCRIPT_US:
             line.advance(line.time + SETTLES_US)
-        return _paths_in(line.sim.cluster)
+        return {path for tree in _trees_in(line.sim.cluster) for path, _ in tree.walk()}
 
 
-def _paths_in(cluster: Cluster) -> set[str]:
-    """Return the paths of the znodes that any server has."""
+def _trees_in(cluster: Cluster) -> list[Tree]:
     states = (process.state for machine in cluster.machines.values() for process in machine.processes)
-    return {path for state in states if isinstance(state, ZooKeeperState) for path, _ in state.tree.walk()}
+    return [state.tree for state in states if isinstance(state, ZooKeeperState)]

@@ -375,11 +375,3 @@ def batch(branch: str, now: int, events_json: bytes, skipped: int = 0, until: in
     more = f',"skipped":{skipped}' if skipped else ""
     more += "" if until is None else f',"until":{until}'
     return f'{{"type":"events","branch":"{branch}","now":{now},"events":{events_json.decode()}{more}}}'
-
-
-def skip_items(events_json: bytes, skip: int) -> bytes:
-    """Return a JSON array of events without its first `skip` items. The items are not decoded."""
-    if skip <= 0:
-        return events_json
-    items = msgspec.json.decode(events_json, type=list[msgspec.Raw])
-    return b"[" + b",".join(bytes(item) for item in items[skip:]) + b"]"

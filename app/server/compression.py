@@ -16,6 +16,8 @@ from websockets.typing import ExtensionParameter
 
 LARGE_BYTES = 1_000
 """A longer message is compressed: a room's first one, but few of those that follow."""
+HUGE_BYTES = 500_000
+"""A longer message is compressed less, and three times as fast, because all rooms wait meanwhile."""
 TAIL_BYTES = 1_024
 """At the end of a message, between this many bytes and twice as many are compressed apart from the rest."""
 
@@ -58,5 +60,5 @@ def _deflate_message(message: bytes) -> bytes:
 @lru_cache(maxsize=8)
 def _deflate(data: bytes) -> bytes:
     """Return blocks that end on a byte and are not the last ones, so that others can follow them."""
-    compressor = zlib.compressobj(wbits=-zlib.MAX_WBITS)
+    compressor = zlib.compressobj(1 if len(data) > HUGE_BYTES else 6, wbits=-zlib.MAX_WBITS)
     return compressor.compress(data) + compressor.flush(zlib.Z_SYNC_FLUSH)

@@ -30,14 +30,15 @@ def difference(one: Any, other: Any) -> str | None:
     return None if found is None else " / ".join(map(str, found))
 
 
-def _difference(one: Any, other: Any, seen: set[tuple[int, int]]) -> Way | None:
+def _difference(one: Any, other: Any, seen: set[int]) -> Way | None:
     if type(one) is not type(other):
         return (f"{type(one).__name__} or {type(other).__name__}",)
     if type(one) in ATOMS or isinstance(one, Enum):
         return None if one == other else ()
-    if (id(one), id(other)) in seen:
+    pair = id(one) << 64 | id(other)  # a number is freed faster than a tuple, and there can be a million
+    if pair in seen:
         return None
-    seen.add((id(one), id(other)))
+    seen.add(pair)
     if isinstance(one, msgspec.Struct):
         return _first_difference(one.__struct_fields__, astuple(one), astuple(other), seen)
     if type(one) in SEQUENCES:

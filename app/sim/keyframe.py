@@ -15,7 +15,7 @@ from app.sim.config import ClusterConfig
 from app.sim.difference import difference
 from app.sim.excerpts import Excerpts
 from app.sim.keyframe_1 import is_first, read_first
-from app.sim.moment import describe, restore
+from app.sim.moment import describe, dismantle, restore
 from app.sim.records import TooLarge, Unreadable, read, write
 from app.sim.simulation import Simulation
 from app.sim.trace import encode
@@ -59,7 +59,9 @@ def excerpts_in(data: bytes) -> Excerpts:
 
 def check(sim: Simulation, data: bytes) -> None:
     """Raise Unreadable if these bytes give back another moment than this one."""
-    where = difference(describe(sim), describe(thaw(sim.config, data)))
+    thawed = thaw(sim.config, data)
+    where = difference(describe(sim), describe(thawed))
+    dismantle(thawed)
     if where is not None:
         raise Unreadable(f"another value comes back: {where}")
 

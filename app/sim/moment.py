@@ -74,6 +74,15 @@ def restore(config: ClusterConfig, told: dict[str, Any]) -> Simulation:
     return _with_script(config, cluster, told["script"])
 
 
+def dismantle(sim: Simulation) -> None:
+    """Free a run that is no longer needed, one value at a time. The garbage collector would free all of its
+    servers' data at once, and no other thread runs meanwhile."""
+    for process in sim.cluster.processes:
+        if process is not NOBODY:
+            for name in (*PROCESS, "flushed"):
+                setattr(process, name, None)
+
+
 def _fields(value: Any, names: tuple[str, ...]) -> dict[str, Any]:
     return {name: getattr(value, name) for name in names}
 

@@ -7,10 +7,10 @@ the machine is paused or a durable write is under way. `ProcessEffects` collects
 from __future__ import annotations
 
 import copy
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from functools import lru_cache
-from itertools import compress
-from operator import is_not
+from itertools import chain, compress, repeat
+from operator import is_, is_not
 from typing import Any, Protocol
 from weakref import ref
 
@@ -49,6 +49,7 @@ SOON, AGAIN = 10, 2_000
 """A timer that runs for fewer µs than `SOON` hardly lets time go on. If one's own protocol sets so many in a
 row, time will never come to anything else."""
 
+MANY_KEYS = 32
 SCALARS = frozenset((int, str, bool, float, type(None)))
 """Values that the trace tells in whole when they change, as most fields that change do."""
 
@@ -434,12 +435,22 @@ def change(field: str, old: Any, new: Any, brief: Callable[[Any], Any] | None = 
         keep = shared_prefix(old, new)
         return (field, keep, tuple(map(brief, new[keep:])) if brief else new[keep:])
     if isinstance(new, dict) and isinstance(old, dict):
-        changed = {k: v for k, v in new.items() if k not in old or (old[k] is not v and old[k] != v)}
-        removed = [] if old.keys() <= new.keys() else [str(k) for k in old if k not in new]
-        return (field, "merge", changed, removed)
+        return (field, "merge", *merged(old, new))
     if isinstance(new, Traced):
         return (field, new.as_traced())
     return (field, new)
+
+
+def merged(old: dict[Any, Any], new: dict[Any, Any]) -> tuple[dict[Any, Any], list[str]]:
+    """Return the items that are new or changed, and the keys that are gone. A store with many keys usually
+    keeps their order, so that its values can be compared without a loop in Python."""
+    items: Iterable[tuple[Any, Any]] = new.items()
+    removed = []
+    if MANY_KEYS < len(old) <= len(new) and all(map(is_, old, new, strict=False)):
+        items = compress(items, chain(map(is_not, old.values(), new.values(), strict=False), repeat(True)))
+    elif not old.keys() <= new.keys():
+        removed = [str(k) for k in old if k not in new]
+    return {k: v for k, v in items if k not in old or (old[k] is not v and old[k] != v)}, removed
 
 
 def shared_prefix(old: tuple[Any, ...], new: tuple[Any, ...]) -> int:

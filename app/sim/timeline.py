@@ -44,9 +44,13 @@ class Chunk:
 
     first: int
     last: int
-    base: dict[str, Any]
+    base_json: bytes
     events_json: bytes
     complete: bool
+
+    @property
+    def base(self) -> dict[str, Any]:
+        return msgspec.json.decode(self.base_json, type=dict[str, Any])
 
 
 Mark = tuple[int, int, str, str, str]
@@ -284,6 +288,12 @@ class Timeline:
         """Return events `first` to `last`, as far as they are kept."""
         return self.passage(first, last).events()
 
+    def events_json_after(self, seq: int) -> bytes:
+        """Return all later events as a JSON array, without decoding them. History must still have them."""
+        texts = [(kept.first, zlib.decompress(kept.packed)) for kept in self._sealed if kept.last > seq]
+        texts.append((self._open_first, lines(self._open_events)))
+        return as_array(b"".join(text.split(b"\n", max(0, seq + 1 - first))[-1] for first, text in texts))
+
     def passage(self, first: int, last: int) -> Passage:
         """Return events `first` to `last`, as far as they are kept, without unpacking them. The result does
         not change and may be read elsewhere while the run goes on."""
@@ -405,8 +415,8 @@ class Timeline:
         base = self._view_of(self._keyframe)
         return Chunk(self._open_first, self.head, base, encode_events(self._open_events), False)
 
-    def _view_of(self, keyframe: Simulation | None) -> dict[str, Any]:
-        return plain_view(keyframe) if keyframe else origin_view(self.config)
+    def _view_of(self, keyframe: Simulation | None) -> bytes:
+        return encode(keyframe.cluster.view() if keyframe else origin_view(self.config))
 
     def _landmarks(self) -> dict[tuple[str, str], str]:
         """Return the mark of each service and rule that is worth one."""

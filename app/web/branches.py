@@ -45,7 +45,7 @@ async def history(branch: ABranch, seq: Annotated[int, Query(ge=1, le=LAST)]) ->
     chunk = line.chunk(seq)
     fields = {
         "branch": branch.id,
-        "base": chunk.base,
+        "base": msgspec.Raw(chunk.base_json),
         "events": msgspec.Raw(chunk.events_json),
         "complete": chunk.complete,
     }

@@ -230,6 +230,16 @@ async def test_what_is_running_out_postpones_a_renewal(room, commands):
     assert room.tree.current.id == "b1"
 
 
+async def test_only_the_latest_events_are_searched_and_an_older_spare_stays(room, monkeypatch):
+    wait(room, 60, aged(room))
+    spare, searched = room.tree.spare, []
+    monkeypatch.setattr(renewal, "MAX_SEARCHED_EVENTS", 10)
+    monkeypatch.setattr(renewal, "is_news", lambda event, _: searched.append(event.seq))
+    renewal.Renewal(room.record, room.resting, room.branching).note(())
+    assert room.tree.spare is spare
+    assert min(searched) > spare.timeline.head
+
+
 async def test_a_command_ends_the_stretch(room):
     aged(room)
     room.command("request c1 put x 9 on raft", None)

@@ -449,3 +449,9 @@ def test_a_journal_that_has_become_too_long_loses_what_history_has_lost(
     assert len(t.journal) < 250
     for seq in (t.oldest_event, t.oldest_event + 700, t.head):
         assert plain_view(t.fork(seq, t.simulation_at(seq).now).sim) == plain_view(t.simulation_at(seq))
+
+
+def test_the_events_after_any_moment_come_as_json() -> None:
+    first = LIVED.chunk(1).last
+    for seq in (0, 1, first - 1, first, first + 1, LIVED.head - 1, LIVED.head):
+        assert json.loads(LIVED.events_json_after(seq)) == as_plain_values(LIVED.events(seq + 1, LIVED.head))

@@ -12,6 +12,7 @@ import pytest
 from app.sim.config import ClusterConfig
 from app.sim.errors import Refused
 from app.sim.events import BODIES, Delivered, Sent, ended_by
+from app.sim.process import MANY_KEYS, merged
 from app.sim.timeline import Timeline, origin_view, plain_view
 from app.sim.trace import encode_events
 from tests.sim.chaos import GUESTS, KINDS, Chaos, random_config
@@ -121,3 +122,11 @@ def test_a_view_is_a_picture_not_a_window() -> None:
     except Refused:
         t.execute("crash n1")
     assert json.dumps(view, sort_keys=True) == text
+
+
+def test_a_large_dictionary_changes_like_a_small_one() -> None:
+    old = {f"k{number}": [number] for number in range(2 * MANY_KEYS)}
+    assert merged(old, old | {"k1": [1], "k2": [0], "new": [3]}) == ({"k2": [0], "new": [3]}, [])
+    without = {key: value for key, value in old.items() if key != "k1"}
+    assert merged(old, without | {"new": [3]}) == ({"new": [3]}, ["k1"])
+    assert merged(old, dict(reversed(old.items()))) == ({}, [])
