@@ -139,7 +139,8 @@ class Table[K, T](Memory):
     def items(self) -> list[tuple[K, T]]:
         """Return what is kept, oldest first."""
         first, end = self._length - self._most, self._length
-        return [(key, item) for key, (place, item) in self._shared.items() if first <= place < end]
+        shared = self._shared.copy()  # a run in another thread may be adding to it
+        return [(key, item) for key, (place, item) in shared.items() if first <= place < end]
 
     def setdefault(self, key: K, item: T) -> T:
         found = self._shared.get(key)

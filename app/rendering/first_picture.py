@@ -17,6 +17,7 @@ if TYPE_CHECKING:
 
     from app.rendering.stills import Place
     from app.rooms.room import Room
+    from app.sim.timeline import Timeline
 
 PATIENCE = 0.3
 """Seconds for which the page of a room waits. The very first picture takes longer, because a process starts
@@ -25,7 +26,8 @@ LIVES = 1.0
 """Seconds for which everybody gets the same picture: a class comes in at once."""
 log = logging.getLogger("quorumscope")
 
-Key = tuple[str, str, Lang, "Place"]
+Key = tuple["Timeline", str, Lang, "Place"]
+"""A room gets a new timeline when its past is sealed, so no picture from before that is used again."""
 
 
 def place_of(request: Request) -> Place:
@@ -61,7 +63,7 @@ class FirstPictures:
         self._pictures = {
             key: (since, it) for key, (since, it) in self._pictures.items() if now - since < LIVES
         }
-        key = (room.id, service, lang, place)
+        key = (room.tree.current.timeline, service, lang, place)
         if key not in self._pictures:
             branch = room.tree.current
             asked = (branch.snapshot_message(), branch.timeline.config, *key[1:])

@@ -77,7 +77,12 @@ class Hub:
         return room
 
     async def find(self, id: str) -> Room:
-        """Return the room with this id, from the database if it sleeps there."""
+        """Return the room with this id, from the database if it sleeps there, once its gate is open."""
+        room = await self._find_or_wake(id)
+        await room.gate.wait()
+        return room
+
+    async def _find_or_wake(self, id: str) -> Room:
         if id in self.rooms or self._database is None:
             return self.get(id)
         if id not in self._waking:

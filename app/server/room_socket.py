@@ -16,6 +16,7 @@ from app.sim.errors import Refused
 from app.texts import Lang
 from app.visitors import address, from_this_machine
 from app.zookeeper.typed import prepare_request
+from app.zookeeper.vault import Vault
 
 Join = Callable[[str, wire.Hello], Awaitable[tuple[Room, Viewer]]]
 
@@ -34,8 +35,9 @@ _decoder: msgspec.json.Decoder[Enter | wire.Hello | wire.Request] = msgspec.json
 
 
 class RoomVisit(Visit):
-    def __init__(self, room: Room, viewer: Viewer, join: Join) -> None:
+    def __init__(self, room: Room, viewer: Viewer, join: Join, vault: Vault) -> None:
         super().__init__(viewer)
+        self._vault = vault
         self._join = join
         self._room = room
 
@@ -51,8 +53,10 @@ class RoomVisit(Visit):
             return wire.message("ok", id=request.id)
         if isinstance(request, wire.Hello):
             raise Refused("hello-again")
-        prepare_request(self._room, self.viewer, request)
+        await self._room.gate.wait()
+        prepare_request(self._room, self.viewer, request, self._vault)
         done = self._room.ask(self.viewer, request)
+        await self._room.gate.wait()  # the answer follows the events that it has caused
         kept = {} if await self._room.barrier.wait_until_durable() else {"kept": False}
         return wire.message("ok", id=request.id, **done, **kept)
 
@@ -76,7 +80,9 @@ class RoomSocket(Socket[wire.Hello]):
 
     async def enter(self, socket: WebSocket, hello: wire.Hello, lang: Lang, say: Send) -> Visit:
         join = partial(self._join, socket, lang, say)
-        return RoomVisit(*await join(socket.path_params["room"], hello), join)
+        return RoomVisit(
+            *await join(socket.path_params["room"], hello), join, socket.app.state.client_ports.vault
+        )
 
     async def _join(
         self, socket: WebSocket, lang: Lang, say: Send, id: str, hello: wire.Hello
@@ -86,4 +92,5 @@ class RoomSocket(Socket[wire.Hello]):
         trusted = room.id == LIVE and self._settings.live_loopback_drives and from_this_machine(socket)
         self._hub.may_drive(room, hello.token, address(socket))
         seat = await self._seating.seat_in(room.id, socket.cookies, socket.query_params.get("as", ""))
+        await room.gate.wait()
         return room, room.join(hello, lang, say, trusted, seat)

@@ -34,7 +34,6 @@ from app.web.dependencies import (
 from app.web.room_models import RoomDescription
 from app.web.room_titles import title_of
 from app.zookeeper.client_ports import for_real_clients
-from app.zookeeper.typed import drivers_command
 from protocols.registry import PROTOCOLS
 
 router = APIRouter(prefix="/api", tags=["api"], responses=PROBLEMS)
@@ -204,9 +203,10 @@ async def describe_room(room: ARoom) -> Response:
 
 
 @router.post("/rooms/{room}/commands")
-async def command(room: MyRoom, new: NewCommand) -> Done:
+async def command(room: MyRoom, new: NewCommand, client_ports: SomePorts) -> Done:
     """Give the cluster a command, with the room's token in `Authorization: Bearer TOKEN`. With `at` in the
     past, a new branch starts at that moment."""
     at = wire.At(new.at.branch, new.at.seq, new.at.time) if new.at else None
-    done = room.command(drivers_command(room, new.text), at)
+    await room.gate.wait()  # it may have closed while the body was read
+    done = room.command(client_ports.drivers_command(room, new.text, at), at)
     return Done(**done, kept=await room.barrier.wait_until_durable())

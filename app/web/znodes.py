@@ -141,7 +141,7 @@ def _ttl_left(ensemble: Ensemble, node: Znode) -> int | None:
 
 
 def _describe_fully(ensemble: Ensemble, path: str, node: Znode, reader: Reader) -> dict[str, Any]:
-    return _znode_summary(ensemble, path, node) | {"stat": node.stat} | reader.contents(node)
+    return _znode_summary(ensemble, path, node) | {"stat": node.stat} | reader.contents(path, node)
 
 
 # --- searching, carrying away -------------------------------------------------------------------------------
@@ -196,7 +196,7 @@ async def export(ensemble: AnEnsemble, server: AServer, reader: AReader, path: A
 
 def _znode_export(path: str, node: Znode, reader: Reader) -> dict[str, Any]:
     """Return what is needed to make the znode again. Data that is text stands as text."""
-    contents = reader.contents(node)
+    contents = reader.contents(path, node)
     row: dict[str, Any] = {"path": path}
     if contents["data"] is not None:
         with suppress(UnicodeDecodeError):

@@ -17,7 +17,7 @@ from app.sim.config import ClusterConfig
 from app.sim.errors import Refused, find
 from app.zookeeper import SERVICE
 from app.zookeeper.sockets import LAST_PORT, listening_socket, reason
-from app.zookeeper.typed import drivers_command
+from app.zookeeper.typed import drivers_commands, guard_if_needed
 from app.zookeeper.vault import Vault
 from protocols.registry import client_of
 
@@ -97,17 +97,19 @@ class ClientPorts:
             listener.close()
 
     def drivers_command(self, room: Room, text: str, at: wire.At | None) -> str:
-        return drivers_command(room, text)
+        """Return a command that a driver gives by HTTP, corrected and sealed."""
+        return drivers_commands(room, self.vault, room.tree.current, at)(text)
 
     def on_woken(self, room: Room) -> None:
         self.seal_past(room)
         self._remove_orphans(room)
 
     def seal_past(self, room: Room) -> None:
-        """Find and seal the secrets of a room that has come from the database, if real clients used it."""
+        """Begin to seal a room that has come from the database, if its clients may have left secrets."""
         lines = [it.timeline for it in room.tree.with_spare()] if SERVICE in room.config.services else []
-        if any(line.origin or any(" frame " in text for _, _, text in line.journal) for line in lines):
-            self.gateway(room).guard.reseal()
+        may_have_secrets = any(line.origin or any("tell" in it[2] for it in line.journal) for line in lines)
+        if may_have_secrets and (guard := guard_if_needed(room, self.vault)):
+            guard.seal_stored_run()
 
     def _remove_orphans(self, room: Room) -> None:
         """Remove the client machines of a room that was asleep: their clients are no longer connected."""

@@ -1,13 +1,14 @@
-"""Secrets that are readable in a room's past: how they are found, and sealed in commands and keyframes.
+"""Secrets that are readable in a room's past, and how they are sealed in commands and keyframes.
 
-There are three causes. A znode got its ACL after its data, a driver typed a password before a real client
-used it, or the room was stored by a release that sealed nothing.
+There are two causes. A znode got its ACL after its data (`DataSealer`), or the room was stored by a release
+that sealed less (`PastSealer`).
 """
 
 from __future__ import annotations
 
 import copy
-import dataclasses
+import re
+from collections.abc import Callable
 from typing import Any
 
 import msgspec
@@ -17,12 +18,12 @@ from app.sim.moment import describe, restore
 from app.sim.simulation import Simulation
 from app.zookeeper import SERVICE
 from app.zookeeper.room_secrets import Secrets
-from app.zookeeper.sealing import Sealer, is_sealed_id, without_sequence
+from app.zookeeper.sealing import Sealer, without_sequence
 from app.zookeeper.vault import new_salt
 from protocols.law import Memory
 from protocols.zab.deliveries import Deliveries
 from protocols.zookeeper import operations as ops
-from protocols.zookeeper.acl import is_protected
+from protocols.zookeeper.acl import digest_id, is_protected
 from protocols.zookeeper.client_state import Said
 from protocols.zookeeper.laws import TreesAgree
 from protocols.zookeeper.sealed import SEALED_SCHEME, is_sealed
@@ -30,78 +31,88 @@ from protocols.zookeeper.shell.memory import Lines
 from protocols.zookeeper.transactions import CreateTxn, SetAclTxn, SetDataTxn
 from protocols.zookeeper.tree import Tree
 
+Check = Callable[[], None]
+"""Called often. It lets others go on, and ends the work by raising an exception."""
+
 WRITES = (ops.Create, ops.SetData, ops.SetAcl, CreateTxn, SetDataTxn, SetAclTxn)
-PROMPT_END = "] "
+BEFORE_TYPED_LINE = re.compile(r"\[zk: .*?\] |[0-9]+ - ")
+"""In a shell's output: the prompt, or a number of `history`."""
 
 
-class PastSealer(Sealer):
-    """Seals the known secrets wherever they are not sealed yet."""
+class DataSealer(Sealer):
+    """Seals all data of the znodes at `paths`, which have no sequence numbers."""
 
-    def __init__(self, secrets: Secrets) -> None:
-        self.secrets = secrets
+    def __init__(self, secrets: Secrets, paths: set[str]) -> None:
+        self.secrets, self.paths = secrets, paths
         self.sealed_data: dict[bytes, bytes] = {}
         """By the original. An answer names no path, so its data is recognised by its value."""
         self._salt = new_salt()
-        self._found_ids: set[str] = set()
 
-    def for_copies(self) -> PastSealer:
-        """Return a sealer for private branches, which anybody can make. It knows only the ids that this one
-        finds readable: by sealing others, it would tell a visitor which of their guesses is right."""
-        twin = copy.copy(self)
-        twin.secrets = dataclasses.replace(self.secrets, ids=self._found_ids)
-        return twin
+    def for_copies(self) -> DataSealer:
+        """Return a sealer for private branches, which anybody can make."""
+        return self
 
     def identity(self, id: str) -> str:
-        sealed = self.secrets.sealed_if_known(id)
-        if sealed != id:
-            self._found_ids.add(sealed)
-        return sealed
+        return id
 
     def data(self, path: str, data: bytes) -> bytes:
-        if is_sealed(data) or without_sequence(path) not in self.secrets.paths:
+        if is_sealed(data) or without_sequence(path) not in self.paths:
             return data
         if data not in self.sealed_data:
             self.sealed_data[data] = self.secrets.vault.seal(data, self._salt)
         return self.sealed_data[data]
 
+    def answer(self, data: bytes) -> bytes:
+        return self.sealed_data.get(data, data)
+
+    def printed_data(self, line: str) -> str:
+        lines = (
+            (sealed, data.decode(errors="replace").split("\n")) for data, sealed in self.sealed_data.items()
+        )
+        return next((sealed.decode() for sealed, own in lines if line and line in own), line)
+
     def real_login(self, op: ops.AddAuth) -> ops.AddAuth:
-        return op if op.scheme == SEALED_SCHEME else super().real_login(op)
+        return op
 
 
-class Survey(PastSealer):
-    """Adds the ids and the protected paths of all that it is shown to the secrets."""
+class PastSealer(DataSealer):
+    """Also seals all credentials and hashes."""
 
-    def __init__(self, secrets: Secrets) -> None:
-        super().__init__(secrets)
-        self.written: set[str] = set()
+    def __init__(self, secrets: Secrets, paths: set[str]) -> None:
+        super().__init__(secrets, paths)
+        self._found_ids: set[str] = set()
+        self._is_for_copies = False
+
+    def for_copies(self) -> PastSealer:
+        """Return one that knows only the ids which this one has found readable. By sealing others, it would
+        tell a visitor which of their guesses is right."""
+        twin = copy.copy(self)
+        twin._is_for_copies = True
+        return twin
+
+    def _knows(self, id: str) -> bool:
+        if not self._is_for_copies:
+            self._found_ids.add(id)
+        return id in self._found_ids
 
     def identity(self, id: str) -> str:
-        if is_sealed_id(id):
-            self.secrets.ids.add(id)
-        else:
-            self.secrets.add_id(id)
-        return id
+        return self.secrets.identity(id) if self._knows(id) else id
 
-    def note_acl(self, path: str, protects: bool) -> None:
-        if protects:
-            self.secrets.paths.add(without_sequence(path))
-
-    def data(self, path: str, data: bytes) -> bytes:
-        self.written.add(without_sequence(path))
-        return data
+    def login(self, credential: bytes) -> ops.AddAuth:
+        knows = self._knows(digest_id(credential))
+        return self.secrets.login(credential) if knows else super().login(credential)
 
     def real_login(self, op: ops.AddAuth) -> ops.AddAuth:
-        if op.scheme == SEALED_SCHEME and op.auth:
-            self.identity(op.auth.decode(errors="replace"))
-        return super().real_login(op)
+        is_login = op.scheme in ("digest", SEALED_SCHEME) and op.auth is not None
+        return self.any_login(op) if is_login else ops.AddAuth(op.scheme, None)
 
 
-def sealed_keyframe(keyframe: Simulation, sealer: PastSealer) -> Simulation:
+def sealed_keyframe(keyframe: Simulation, sealer: Sealer, check: Check) -> Simulation:
     """Return a moment of a run with its secrets sealed, or the same object if it has none."""
     described = describe(keyframe.copy())
-    if _Walk(sealer).value(described) is described:
+    if _Walk(sealer, check).value(described) is described:
         return keyframe
-    sealed = _Walk(sealer).value(described)  # the first walk has found the data that answers repeat
+    sealed = _Walk(sealer, check).value(described)  # the first walk has found the data that answers repeat
     laws = {**sealed["laws"][SERVICE], TreesAgree.id: {}}  # the digests that it remembers have changed
     return restore(keyframe.config, sealed | {"laws": sealed["laws"] | {SERVICE: laws}})
 
@@ -109,8 +120,8 @@ def sealed_keyframe(keyframe: Simulation, sealer: PastSealer) -> Simulation:
 class _Walk:
     """Copies nested values with their secrets sealed. A value without any stays the same object."""
 
-    def __init__(self, sealer: PastSealer) -> None:
-        self._sealer = sealer
+    def __init__(self, sealer: Sealer, check: Check) -> None:
+        self._sealer, self._check = sealer, check
         self._done: dict[object, tuple[Any, Any]] = {}
         """Each original is kept with its result, so that its `id` is not used again."""
 
@@ -121,6 +132,7 @@ class _Walk:
             return self._line(value)
         key = value if isinstance(value, Tree) else id(value)
         if key not in self._done:
+            self._check()
             self._done[key] = value, self._sealed(value)
         original, sealed = self._done[key]
         return value if sealed is original else sealed
@@ -131,10 +143,11 @@ class _Walk:
             return value if sealed == value else sealed
         match value:
             case dict():
-                items = self._all(tuple(value.values()))
-                return value if items is None else type(value)(dict(zip(value, items, strict=True)))
+                now = dict(value)  # a law's memory may grow meanwhile
+                items = self._all(tuple(now.values()))
+                return value if items is None else type(value)(dict(zip(now, items, strict=True)))
             case list() | tuple():
-                items = self._all(value)
+                items = self._all(tuple(value))
                 return value if items is None else getattr(value, "_make", type(value))(items)
             case msgspec.Struct():
                 items = self._all(astuple(value))
@@ -158,21 +171,21 @@ class _Walk:
             case _ if isinstance(value, WRITES):
                 return sealer.fields(value)
             case ops.AddAuth():
-                return sealer.real_login(value)
+                return sealer.any_login(value)
             case ops.Sasl():
                 return ops.Sasl(None)
             case ops.Acl():
                 return sealer.acl((value,))[0]
             case ops.DataOf(data) if data:
-                return replace(value, data=sealer.sealed_data.get(data, data))
+                return replace(value, data=sealer.answer(data))
             case tuple(("digest", str(id))):  # an identity of a connection
                 return "digest", sealer.identity(id)
-            case tuple(("digest", bytes(credential))):  # a login of a simulated client
-                return astuple(sealer.login(credential))
+            case tuple(("digest" | "sealed" as scheme, bytes(credential))):  # a simulated client's login
+                return astuple(sealer.any_login(ops.AddAuth(scheme, credential)))
             case Said(text=text):
                 return replace(value, text=self._printed(text))
             case Lines():
-                return Lines(*map(self._line, value.all))
+                return Lines(*map(sealer.line, value.all))
             case Tree():
                 return self._tree(value)
         return None
@@ -180,6 +193,7 @@ class _Walk:
     def _tree(self, tree: Tree) -> Tree:
         sealed = tree
         for path, node in tree.walk():
+            self._check()
             self._sealer.note_acl(path, is_protected(node.acl))
             data, acl = self._sealer.data_at(path, node.data), self._sealer.acl(node.acl)
             if (data, acl) != (node.data, node.acl):
@@ -187,20 +201,13 @@ class _Walk:
         return sealed
 
     def _line(self, text: str) -> str:
-        return (
-            self._sealer.line(text) if text.startswith(("addauth ", "create ", "set ", "setAcl ")) else text
-        )
+        is_line = text.startswith(("addauth ", "create ", "set ", "setAcl "))
+        return self._sealer.line(text) if is_line else text
 
     def _printed(self, text: str) -> str:
         """Seal a line of a shell's output: what was typed, an id of `getAcl`, or a line of `get`."""
-        if text.startswith("[zk: "):
-            prompt, end, line = text.partition(PROMPT_END)
-            return prompt + end + self._line(line)
+        if before := BEFORE_TYPED_LINE.match(text):
+            text = before[0] + self._sealer.line(text[before.end() :])
         if text.startswith("'digest,'"):
             return "'digest,'" + self._sealer.identity(text.removeprefix("'digest,'"))
-        printed = (
-            sealed
-            for data, sealed in self._sealer.sealed_data.items()
-            if text and text in data.decode(errors="replace").split("\n")
-        )
-        return next(printed, text.encode()).decode()
+        return self._sealer.printed_data(text)

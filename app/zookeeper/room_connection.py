@@ -32,7 +32,7 @@ class ClientConnection:
         self.timeout = 0
         self.closing = False
         """The client has asked for the end of its session."""
-        self.outbox: deque[str] = deque()
+        self.outbox: deque[bytes] = deque()
         """Requests that wait outside."""
         self.requests_under_way = 0
         """Requests in the room that are not answered."""

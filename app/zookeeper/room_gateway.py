@@ -32,7 +32,7 @@ from app.zookeeper.arrivals import Arrivals, LeftSession
 from app.zookeeper.credentials import Credentials
 from app.zookeeper.facts import facts_of
 from app.zookeeper.gateway import Caller, Facts, Said, State, TurnedAway
-from app.zookeeper.guard import Guard
+from app.zookeeper.guard import guard_of
 from app.zookeeper.names import Names
 from app.zookeeper.room_connection import ClientConnection
 from app.zookeeper.vault import Vault
@@ -73,7 +73,8 @@ class RoomGateway:
         self.room = room
         self.servers = room.config.hosts_of("zookeeper")
         self.credentials = Credentials()
-        self.guard = Guard(room, vault or Vault(), self._work)
+        self.guard = guard_of(room, vault or Vault())
+        self.guard.note_public_ids()
         self._service = client_of(SERVICE, room.config.services)
         self._connections: dict[str, ClientConnection] = {}
         self._greeting: set[ClientConnection] = set()
@@ -169,11 +170,10 @@ class RoomGateway:
     def ask(self, connection: ClientConnection, frame: bytes) -> None:
         if read_header(frame)[0] == AUTH_XID:  # kazoo gives it no more time than the handshake
             self._greeting.add(connection)
-        frame = self.guard.seal(frame, is_alone=not self._waiting)
         if connection not in self._waiting:
             connection.progress = self._cluster.now
             self._waiting.add(connection)
-        connection.outbox.append(base64.b64encode(frame).decode())
+        connection.outbox.append(frame)
         self._sending[connection] = None
         self._work()
         self.room.wake_pump()
@@ -214,13 +214,13 @@ class RoomGateway:
 
     def _let_in(self, connection: ClientConnection) -> None:
         """Pass the connection's requests into the room, in order, as many as may be there at once."""
-        if self.guard.holds_requests:
-            return
         window = max(WINDOW, SHARED // max(1, len(self._sending)))
         while connection.outbox and connection.requests_under_way < window and not self._is_crowded():
+            if not self.guard.admit(connection):
+                break
             connection.requests_under_way += 1
-            frame = connection.outbox.popleft()
-            self._give_order(connection, "frame", frame)
+            frame = self.guard.seal(connection.outbox.popleft())
+            self._give_order(connection, "frame", base64.b64encode(frame).decode())
             if _is_write(frame):
                 self.room.tree.current.note_action()  # no driver may undo it
         if not connection.outbox:
@@ -280,8 +280,6 @@ class RoomGateway:
             self._work()
 
     def _event(self, e: Event) -> None:
-        if e.why and e.service == SERVICE:
-            self.guard.note(e)
         if e.kind == "send":
             self._on_sent(e)
         elif message := ended_by(e):
@@ -396,7 +394,7 @@ class RoomGateway:
         wanted = [connection.progress for connection in (*self._waiting, *self._greeting)]
         if self._arrivals.expects_visitor and State.SERVING not in map(self.state, self.servers):
             wanted.append(self._cluster.now - PATIENCE + 1000)
-        if not wanted:
+        if not wanted or self.guard.delays_requests:
             return 0
         return min([max(wanted) + PATIENCE, *(left.longest_leap() for left in self._sessions_left.values())])
 
@@ -447,7 +445,6 @@ class RoomGateway:
                 self._revoked.remove(session)
 
     def on_end(self) -> None:
-        self.guard.close()
         self._tell_over()
 
     def _adopt(self, machine: Machine) -> None:
@@ -492,7 +489,7 @@ def encode_password(password: bytes) -> str:
     return base64.b64encode(password).decode() or "-"
 
 
-def _is_write(frame: str) -> bool:
-    """Return whether a request, in base64, changes znodes or sessions."""
-    _, opcode = read_header(base64.b64decode(frame[:12]))
+def _is_write(frame: bytes) -> bool:
+    """Return whether a request changes znodes or sessions."""
+    _, opcode = read_header(frame)
     return opcode in BY_OPCODE and BY_OPCODE[opcode].is_write

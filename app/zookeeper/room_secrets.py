@@ -1,72 +1,72 @@
-"""The secrets of a room's real clients, and the two ways by which they could enter its run.
+"""A room's secrets, and the two ways by which they could enter its run.
 
 Everybody may watch, copy and export a run, so it holds secrets only sealed: credentials, the hashes in ACLs,
 and the data of znodes that not everybody may read. `RealRequests` seals what real clients send, and
-`TypedCommands` the same secrets when a driver types them.
+`TypedCommands` what drivers type.
 """
 
 from __future__ import annotations
 
-import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 
 from app.rooms.branch import Branch
-from app.rooms.room import Room
 from app.zookeeper import SERVICE
-from app.zookeeper.sealing import Sealer, is_sealed_id, sealed_id, without_sequence
+from app.zookeeper.sealing import Sealer, is_below, is_sealed_id, sealed_id, without_sequence
+from app.zookeeper.survey import Survey
 from app.zookeeper.vault import Vault, new_salt
-from protocols.zookeeper.acl import is_protected
+from protocols.zookeeper import operations as ops
+from protocols.zookeeper.acl import digest_id, is_protected
+from protocols.zookeeper.client_state import ClientState
 from protocols.zookeeper.prepare import DEFAULTS
-from protocols.zookeeper.sealed import SEALED_SCHEME, is_sealed
-from protocols.zookeeper.shell import COMMANDS, corrected
-from protocols.zookeeper.shell import parse as shell
+from protocols.zookeeper.sealed import MARK, SEALED_SCHEME, is_sealed
 from protocols.zookeeper.tree import Tree
 
 MAX_PENDING = 10_000
-WORD = re.compile(r"""(?<![^\s"'])(?!-[a-zA-Z]\b)[^\s"']+""")
-"""A word of a shell's line, without its quotes, unless it is an option."""
 
 
 @dataclass
 class Secrets:
-    """What is known to be secret in a room."""
+    """What is known of a room's secrets. Its sets of paths have no sequence numbers."""
 
     vault: Vault
-    super_id: str = ""
-    """The superuser's id, if the room's configuration names one. Servers must recognise it."""
-    ids: set[str] = field(default_factory=set)
-    """The sealed ids of the digests that real clients have used."""
+    public_ids: set[str] = field(default_factory=lambda: {DEFAULTS.super_digest})
+    """Digests that are readable in a configuration, a lesson or a link. Servers must recognise them."""
+    public_logins: set[str] = field(default_factory=lambda: {DEFAULTS.super_digest})
+    """Those whose passwords are readable there too, or in the manual."""
     paths: set[str] = field(default_factory=set)
-    """The znodes that real clients have protected or written under protection, without sequence numbers."""
+    """The znodes that somebody has ever asked to protect."""
+    subtrees: set[str] = field(default_factory=set)
+    """The same for `setAcl -R`."""
+    sealed_paths: set[str] = field(default_factory=set)
+    """The znodes of which the run has no readable data, once the job under way has ended."""
+    pending: dict[str, bool] = field(default_factory=dict)
+    """By whole path, whether a request that may still be under way protects it."""
 
-    @classmethod
-    def of(cls, room: Room, vault: Vault) -> Secrets:
-        """Leave out the default superuser, whose password is in the manual."""
-        return cls(vault, str(room.config.options.get(SERVICE, {}).get("superDigest", "")))
+    def note_public(self, commands: Iterable[str]) -> None:
+        """Note the ids that are readable in these commands."""
+        survey = Survey()
+        for text in {it for it in commands if "digest" in it and MARK.decode() not in it}:
+            survey.command(text)
+        self.public_ids |= survey.ids
+        self.public_logins |= survey.logins
 
-    def add_id(self, id: str) -> str:
-        """Note that a real client uses this id, and return it sealed."""
-        if id == self.super_id:
-            return id
-        sealed = sealed_id(self.vault, id)
-        if id != DEFAULTS.super_digest:  # it is no secret, and the room's own clients need it unsealed
-            self.ids.add(sealed)
-        return sealed
+    def note_sealed(self, paths: set[str]) -> None:
+        self.paths |= paths
+        self.sealed_paths |= paths
 
-    def knows(self, id: str) -> bool:
-        """Return whether a real client has used this id, which may be sealed or not."""
-        return id in self.ids or sealed_id(self.vault, id) in self.ids
+    def may_have_been_protected(self, path: str) -> bool:
+        return without_sequence(path) in self.paths or any(is_below(path, it) for it in self.subtrees)
 
-    def has_user_of(self, id: str) -> bool:
-        """Return whether a real client has used this id's user, unless the id is a superuser's."""
-        user = id.partition(":")[0]
-        is_super = id in (self.super_id, DEFAULTS.super_digest)
-        return not is_super and any(it.startswith(f"{user}:") for it in self.ids)
+    def identity(self, id: str) -> str:
+        """Return an id sealed, unless it is sealed already or no secret."""
+        return id if id in self.public_ids or is_sealed_id(id) else sealed_id(self.vault, id)
 
-    def sealed_if_known(self, id: str) -> str:
-        sealed = sealed_id(self.vault, id)
-        return sealed if sealed in self.ids and not is_sealed_id(id) else id
+    def login(self, credential: bytes) -> ops.AddAuth:
+        id = digest_id(credential)
+        if id in self.public_logins:
+            return ops.AddAuth("digest", credential)
+        return ops.AddAuth(SEALED_SCHEME, self.identity(id).encode())
 
 
 def trees_of(branch: Branch) -> Iterator[Tree]:
@@ -81,95 +81,91 @@ def protections(branch: Branch, path: str) -> set[bool]:
     return {is_protected(tree[path].acl) for tree in trees_of(branch) if path in tree}
 
 
-class RealRequests(Sealer):
-    """Seals every credential and hash, and all data but that of znodes which are known to be open."""
+def _has_requests(branch: Branch) -> bool:
+    clients = (p.state for p in branch.cluster.processes if p.service and isinstance(p.state, ClientState))
+    return any(it.requests or it.unsent or it.lines or it.typing for it in clients)
 
-    def __init__(self, room: Room, secrets: Secrets) -> None:
-        self._room, self._secrets = room, secrets
-        self.pending: dict[str, bool] = {}
-        """By path, whether a request that may still be under way protects it."""
 
-    def identity(self, id: str) -> str:
-        return self._secrets.add_id(id)
+class Incoming(Sealer):
+    """Seals one request on its way into a branch."""
 
-    def note_acl(self, path: str, protects: bool) -> None:
-        self.pending[path] = self.pending.pop(path, False) or protects
-        if len(self.pending) > MAX_PENDING:
-            del self.pending[next(iter(self.pending))]
+    def __init__(self, branch: Branch, secrets: Secrets) -> None:
+        self._branch, self._secrets = branch, secrets
+        if secrets.pending and not branch.private and not _has_requests(branch):
+            secrets.pending.clear()
+
+    def note_acl(self, path: str, protects: bool, recursive: bool = False) -> None:
+        pending = self._secrets.pending
+        pending[path] = pending.pop(path, False) or protects
+        if len(pending) > MAX_PENDING:
+            del pending[next(iter(pending))]
         if protects:
             self._secrets.paths.add(without_sequence(path))
+        if protects and recursive:
+            self._secrets.subtrees.add(path)
+            pending |= dict.fromkeys(self._paths_below(path), True)
+
+    def _paths_below(self, path: str) -> Iterator[str]:
+        tree = max(trees_of(self._branch), key=len)
+        return (below for below, _ in tree.walk(path)) if path in tree else iter(())
+
+    def _protections(self, path: str) -> set[bool]:
+        found = protections(self._branch, path)
+        if path in self._secrets.pending:
+            found.add(self._secrets.pending[path])
+        if True in found:
+            self._secrets.paths.add(without_sequence(path))
+        return found
+
+    def _readable(self, path: str, data: bytes) -> bytes:
+        self._secrets.sealed_paths.discard(without_sequence(path))
+        return data
+
+
+class RealRequests(Incoming):
+    """Seals every credential and hash, and all data but that of znodes which are known to be open."""
+
+    def identity(self, id: str) -> str:
+        """Also seal the default superuser, which is only for the room's own clients, and an id that looks
+        sealed."""
+        is_public = id in self._secrets.public_ids and id != DEFAULTS.super_digest
+        return id if is_public or id == self._super_id else sealed_id(self._secrets.vault, id)
+
+    def any_login(self, op: ops.AddAuth) -> ops.AddAuth:
+        return self.real_login(op)
+
+    @property
+    def _super_id(self) -> str | None:
+        return self._branch.timeline.config.options.get(SERVICE, {}).get("superDigest")
 
     def data(self, path: str, data: bytes) -> bytes:
         """Also seal a write to a missing znode, which clients often create next, with an ACL. Seal data that
         looks sealed again, or a client could have any value of the trace unsealed."""
-        found = protections(self._room.tree.current, path)
-        if path in self.pending:
-            found.add(self.pending[path])
-        if True in found:
-            self._secrets.paths.add(without_sequence(path))
-        is_open = found == {False} and not is_sealed(data)
-        return data if is_open else self._secrets.vault.seal(data, new_salt())
+        if self._protections(path) == {False} and not is_sealed(data):
+            return self._readable(path, data)
+        return self._secrets.vault.seal(data, new_salt())
 
 
-def _is_mistyped(line: str) -> bool:
-    """Return whether the shell cannot read a line, or it is a login with a scheme that does not exist."""
-    try:
-        name, *rest = shell.words(line) or ("help",)
-        arguments = shell.parse(name, COMMANDS[name].syntax, tuple(rest)).words
-    except shell.Refused, KeyError:
-        return True
-    return name == "addauth" and arguments[0] not in ("digest", SEALED_SCHEME)
+class TypedCommands(Incoming):
+    """Seals a driver's commands. It gives the same text each time, by which a room recognises a command that
+    is sent again."""
 
-
-class TypedCommands(Sealer):
-    """Seals what a driver's command repeats of real clients' secrets. It gives the same text each time, by
-    which a room recognises a command that is sent again."""
-
-    def __init__(self, room: Room, secrets: Secrets) -> None:
-        self._room, self._secrets = room, secrets
-        self._protected: set[str] = set()
+    def __init__(self, branch: Branch, secrets: Secrets, is_in_past: bool) -> None:
+        super().__init__(branch, secrets)
+        self._is_in_past = is_in_past
 
     def identity(self, id: str) -> str:
-        """Also seal another password of a real client's user, which may be one letter from the right one."""
-        if self._secrets.has_user_of(id) and not is_sealed_id(id) and not self._is_in_an_acl(id):
-            return sealed_id(self._secrets.vault, id)
-        return self._secrets.sealed_if_known(id)
+        return self._secrets.identity(id)
 
-    def line(self, line: str) -> str:
-        """Also mask what a mistyped line has from its first secret on. Its options and quotes stay, so the
-        shell still refuses it."""
-        line = super().line(line)
-        if not _is_mistyped(text := corrected(line)[0]):
-            return line
-        before = ""
-        for word in WORD.finditer(text):
-            if self._is_secret(before, word[0]):
-                return text[: word.start()] + WORD.sub("...", text[word.start() :])
-            before = word[0]
-        return line
-
-    def _is_secret(self, before: str, word: str) -> bool:
-        """Return whether a word is a real user's credential, or the data of the protected znode before it."""
-        data = word.encode(errors="replace")
-        if before.startswith("/") and self.data(before, data) != data:
-            return True
-        return ":" in word and self._secrets.has_user_of(word.removeprefix("digest:"))
-
-    def _is_in_an_acl(self, id: str) -> bool:
-        nodes = (node for tree in trees_of(self._room.tree.current) for _, node in tree.walk())
-        return any(it.id == id for node in nodes for it in node.acl)
-
-    def note_acl(self, path: str, protects: bool) -> None:
-        """Note it, because the explorer's copy, rename and import can take a secret to a new path."""
-        if protects and self._secrets.paths:
-            self._protected.add(path)
+    def login(self, credential: bytes) -> ops.AddAuth:
+        return self._secrets.login(credential)
 
     def data(self, path: str, data: bytes) -> bytes:
-        is_real = without_sequence(path) in self._secrets.paths or self._holds_sealed_data(path)
-        is_secret = path in self._protected or (
-            is_real and True in protections(self._room.tree.current, path)
-        )
-        return self._secrets.vault.seal(data) if is_secret and not is_sealed(data) else data
-
-    def _holds_sealed_data(self, path: str) -> bool:
-        return any(is_sealed(tree[path].data) for tree in trees_of(self._room.tree.current) if path in tree)
+        """Also seal it where the present says nothing of a znode that was protected once."""
+        if is_sealed(data):
+            return data
+        found = self._protections(path)
+        is_unknown = self._is_in_past or not found
+        if True in found or (is_unknown and self._secrets.may_have_been_protected(path)):
+            return self._secrets.vault.seal(data)
+        return self._readable(path, data)

@@ -7,7 +7,9 @@ from __future__ import annotations
 
 import base64
 import re
+from collections.abc import Callable
 from contextlib import suppress
+from itertools import pairwise
 from typing import TypeVar
 
 import msgspec
@@ -33,8 +35,13 @@ MAX_MARK_CHARS = 600
 """The longest command that a `wire.Mark` takes."""
 SHELL_ORDERS = ("zk", "zk-pasted", "zk-typed")
 TOLD = re.compile(r"\s*tell\s+(\S+)\s+(frame|ask|zk|zk-pasted|zk-typed)\s+(.*)", re.DOTALL)
-DIGEST_ENTRY = re.compile(r"(?<![^,])digest:([^,]*)(?=:[a-z]*(?:,|$))")
-"""The id of a digest in an ACL as the shell takes it: `digest:alice:HASH:cdrwa,ip:…`."""
+ENTRY_WITH_SECRET = re.compile(r"(?<![^,])(digest|auth):([^,]*)(?=:[a-z]*(?:,|$))")
+"""A scheme and its id in an ACL as the shell takes it: `digest:alice:HASH:cdrwa,ip:…`."""
+WORLD_READS = re.compile(r"(?<![^,])world:anyone:[a-z]*r")
+WORD = re.compile(r"""(?<![^\s"'])(?!-[a-zA-Z]\b)[^\s"']+""")
+"""A word of a shell's line, without its quotes, unless it is an option."""
+ACL_WORD = re.compile(r"(?:auth|digest|ip|world):")
+MASK = "..."
 
 
 def sealed_id(vault: Vault, id: str) -> str:
@@ -77,6 +84,10 @@ def without_sequence(path: str) -> str:
     return re.sub(r"[0-9]{10}$", "", path)
 
 
+def is_below(path: str, root: str) -> bool:
+    return path == root or path.startswith(root.rstrip("/") + "/")
+
+
 class Sealer:
     """Replaces the secrets in a request, in whichever form it comes. What has none is returned as it is."""
 
@@ -88,8 +99,16 @@ class Sealer:
         """Return a digest's id, sealed if it is secret."""
         raise NotImplementedError
 
-    def note_acl(self, path: str, protects: bool) -> None:
+    def note_acl(self, path: str, protects: bool, recursive: bool = False) -> None:
         """Note that a request gives `path` an ACL. This is called before `data` for the same request."""
+
+    def answer(self, data: bytes) -> bytes:
+        """Return data that a server has answered with, sealed if it is secret."""
+        return data
+
+    def printed_data(self, line: str) -> str:
+        """Return a line of a shell's output, sealed if it is secret data."""
+        return line
 
     # -- requests ----------------------------------------------------------------------------------------
 
@@ -97,18 +116,20 @@ class Sealer:
         match op:
             case ops.Multi(parts):
                 return ops.Multi(tuple(map(self.operation, parts)))
-            case ops.AddAuth("digest", bytes(credential)):
-                return self.login(credential)
+            case ops.AddAuth():
+                return self.any_login(op)
             case ops.Create() | ops.SetAcl() | ops.SetData():
                 return self.fields(op)
         return op
 
     def login(self, credential: bytes) -> ops.AddAuth:
-        id = digest_id(credential)
-        sealed = self.identity(id)
-        return (
-            ops.AddAuth("digest", credential) if sealed == id else ops.AddAuth(SEALED_SCHEME, sealed.encode())
-        )
+        """Return a login with a digest's password, or with its sealed id if the password is secret."""
+        return ops.AddAuth("digest", credential)
+
+    def any_login(self, op: ops.AddAuth) -> ops.AddAuth:
+        if op.auth and op.scheme == SEALED_SCHEME:
+            return ops.AddAuth(op.scheme, self.identity(op.auth.decode(errors="replace")).encode())
+        return self.login(op.auth) if op.auth and op.scheme == "digest" else op
 
     def fields(self, write: Write) -> Write:
         """Seal the `acl` and the `data` of a request or a transaction, as far as it has them."""
@@ -121,7 +142,11 @@ class Sealer:
         return replace(write, **fields)
 
     def acl(self, acl: tuple[Acl, ...]) -> tuple[Acl, ...]:
-        return tuple(replace(it, id=self.identity(it.id)) if it.scheme == "digest" else it for it in acl)
+        return tuple(replace(it, id=self._acl_id(it.scheme, it.id)) for it in acl)
+
+    def _acl_id(self, scheme: str, id: str) -> str:
+        """Servers ignore the id of `auth`, but tutorials put `user:password` there."""
+        return self.identity(id) if scheme == "digest" or (scheme == "auth" and ":" in id) else id
 
     def data_at(self, path: str, data: bytes | None) -> bytes | None:
         if not data or (quota.subject(path) and not is_sealed(data)):  # servers must read their quotas
@@ -173,44 +198,81 @@ class Sealer:
         return argument if sealed == op else msgspec.json.encode(sealed, enc_hook=bytes).decode()
 
     def line(self, line: str) -> str:
-        """Seal a line of the shell."""
-        with suppress(shell.Refused):
-            words = shell.words(corrected(line)[0])
-            if words and words[0] in ("addauth", "create", "set", "setAcl"):
-                arguments = shell.parse(words[0], COMMANDS[words[0]].syntax, words[1:]).words
-                sealed = self._shell_arguments(words[0], arguments)
-                if sealed != arguments:
-                    return " ".join(map(_quoted, _with_arguments(words, arguments, sealed)))
-        return line
+        """Seal a line of the shell. Words that the shell ignores may be the rest of a secret, so they are
+        masked."""
+        text = corrected(line)[0]
+        if (given := _read_line(text)) is None:
+            masked = self._mistyped_line(text)
+            return line if masked == text else masked
+        words = shell.words(text)
+        sealed = self._shell_arguments(words[0], given)
+        if sealed == given.words:
+            return line
+        old, new = (*given.words, *given.ignored), (*sealed, *(MASK for _ in given.ignored))
+        return " ".join(map(_quoted, _with_arguments(words, old, new)))
 
-    def _shell_arguments(self, name: str, arguments: tuple[str, ...]) -> tuple[str, ...]:
-        match name, arguments:
-            case "addauth", ("digest", credential):
-                login = self.login(credential.encode(errors="replace"))
+    def _mistyped_line(self, text: str) -> str:
+        """Mask a line from its first secret on. Options and quotes stay, so the shell still refuses it."""
+        words = list(WORD.finditer(text))
+        path = next((it[0] for it in words if it[0].startswith("/")), "")
+        if path and ACL_WORD.match(words[-1][0]):
+            self.note_acl(path, not WORLD_READS.search(words[-1][0]))
+        for before, word in pairwise(words):
+            if self._is_secret(words[0][0], before[0], word[0]):
+                return text[: word.start()] + WORD.sub(MASK, text[word.start() :])
+        return text
+
+    def _is_secret(self, name: str, before: str, word: str) -> bool:
+        """Return whether a word of a mistyped line is a credential, or the data of the znode before it."""
+        data = word.encode(errors="replace")
+        if before.startswith("/") and "acl" not in name.lower() and self.data(before, data) != data:
+            return True
+        is_credential = ":" in word and ("auth" in name.lower() or before == "digest")
+        return (is_credential and self.login(data).auth != data) or self._shell_acl(word) != word
+
+    def _shell_arguments(self, name: str, given: shell.CommandLine) -> tuple[str, ...]:
+        match name, given.words:
+            case "addauth", (scheme, credential):
+                login = self.any_login(ops.AddAuth(scheme, credential.encode(errors="replace")))
                 return login.scheme, (login.auth or b"").decode()
             case "setAcl", (path, acl):
+                self.note_acl(path, not WORLD_READS.search(acl), "R" in given.options)
                 return path, self._shell_acl(acl)
-            case "create", (path, data, acl):
-                sealed_acl = self._shell_acl(acl)
-                if sealed_acl != acl:
-                    self.note_acl(path, not re.search(r"world:anyone:[a-z]*r", acl))
-                return path, self._shell_data(path, data), sealed_acl
-            case "set", (path, *words):  # it ignores all but the first, if their quotes are missing
-                return path, *(self._shell_data(path, it) for it in words)
-            case "create", (path, data, *rest):
-                return path, self._shell_data(path, data), *rest
-        return arguments
+            case "create", (path, data, *acl):
+                self.note_acl(path, any(not WORLD_READS.search(it) for it in acl))
+                return path, self._shell_data(path, data), *map(self._shell_acl, acl)
+            case "set", (path, data, *rest):  # the rest is a version, or more data whose quotes are missing
+                return path, self._shell_data(path, data), *(self._shell_rest(path, it) for it in rest)
+        return given.words
+
+    def _shell_rest(self, path: str, word: str) -> str:
+        return word if shell.is_number(word) else self._shell_data(path, word)
 
     def _shell_acl(self, acl: str) -> str:
-        return DIGEST_ENTRY.sub(lambda entry: f"digest:{self.identity(entry[1])}", acl)
+        return ENTRY_WITH_SECRET.sub(lambda entry: f"{entry[1]}:{self._acl_id(entry[1], entry[2])}", acl)
 
     def _shell_data(self, path: str, data: str) -> str:
         return (self.data_at(path, data.encode(errors="replace")) or b"").decode()
 
 
-def sealed_marks(marks: tuple[wire.Mark, ...], sealer: Sealer) -> tuple[wire.Mark, ...]:
+def _read_line(text: str) -> shell.CommandLine | None:
+    """Return the arguments of a shell's line, or None if it is mistyped."""
+    try:
+        name, *rest = shell.words(text) or ("",)
+        given = shell.parse(name, COMMANDS[name].syntax, tuple(rest))
+    except shell.Refused, KeyError:
+        return None
+    match name, given.words:
+        case "addauth", (scheme, *_) if scheme not in ("digest", "ip", SEALED_SCHEME):
+            return None
+        case "create", (_, _, acl) if ":" not in acl:  # the data's quotes are missing
+            return None
+    return given
+
+
+def sealed_marks(marks: tuple[wire.Mark, ...], seal: Callable[[str], str]) -> tuple[wire.Mark, ...]:
     """Return marks with their commands sealed. A mark that becomes too long to be stored is left out."""
-    sealed = (replace(mark, commands=tuple(map(sealer.command, mark.commands))) for mark in marks)
+    sealed = (replace(mark, commands=tuple(map(seal, mark.commands))) for mark in marks)
     return tuple(mark for mark in sealed if all(len(it) <= MAX_MARK_CHARS for it in mark.commands))
 
 

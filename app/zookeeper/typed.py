@@ -2,17 +2,26 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Sequence
 from contextlib import suppress
-from functools import partial
+from functools import cache
+from typing import TYPE_CHECKING
 
 from app.rooms import wire
+from app.rooms.branch import Branch
 from app.rooms.room import Room
 from app.rooms.viewer import Viewer
 from app.sim.commands import Tell
+from app.sim.encoding import IN_BROWSER
 from app.sim.errors import Refused
 from app.sim.grammar import parse
-from app.zookeeper.sealing import Sealer, sealed_marks
+from app.zookeeper import SERVICE
+from app.zookeeper.sealing import TOLD, Sealer, sealed_marks
+from app.zookeeper.vault import Vault
 from protocols.zookeeper.shell import corrected
+
+if TYPE_CHECKING:
+    from app.zookeeper.guard import Guard
 
 
 def as_meant(text: str) -> str:
@@ -25,30 +34,55 @@ def as_meant(text: str) -> str:
     return text
 
 
-def typed_sealer(room: Room) -> Sealer | None:
-    """Return what seals real clients' secrets in a driver's commands, if the room has had such clients."""
-    if not room.clock.external:
+def guard_if_needed(room: Room, vault: Vault) -> Guard | None:
+    """Return the guard of a room that runs ZooKeeper. A room in a browser has no viewers, and no cipher."""
+    if IN_BROWSER or SERVICE not in room.config.services:
         return None
-    from app.zookeeper.room_gateway import RoomGateway
+    from app.zookeeper.guard import guard_of
 
-    return next((it.guard.typed() for it in room.clock.external if isinstance(it, RoomGateway)), None)
-
-
-def drivers_command(room: Room, text: str) -> str:
-    """Return a driver's command as a room is to take it."""
-    sealer = typed_sealer(room)
-    return as_meant(sealer.command(text) if sealer else text)
+    return guard_of(room, vault.for_room(room.id))
 
 
-def prepare_request(room: Room, viewer: Viewer, request: wire.Request) -> None:
+def drivers_commands(room: Room, vault: Vault, branch: Branch, at: wire.At | None) -> Callable[[str], str]:
+    """Return a function that corrects and seals the commands of one request of a driver."""
+    is_in_past = at is not None and (at.branch, at.seq) != (branch.id, branch.timeline.head)
+
+    @cache
+    def sealer() -> Sealer | None:
+        guard = guard_if_needed(room, vault)
+        return guard.typed(branch, is_in_past) if guard else None
+
+    def prepare(text: str) -> str:
+        found = sealer() if TOLD.match(text) else None
+        return as_meant(found.command(text) if found else text)
+
+    return prepare
+
+
+def prepare_request(room: Room, viewer: Viewer, request: wire.Request, vault: Vault) -> None:
     """Correct the commands in a viewer's request, and seal the secrets in a driver's. Sealing a
     visitor's would tell them whether they have guessed one."""
-    if isinstance(request, wire.Command):
-        prepare = partial(drivers_command, room) if viewer.drives else as_meant
-        request.text = prepare(request.text)
-        request.also = request.also and tuple(map(prepare, request.also))
-        request.before = tuple(map(prepare, request.before))
-    marked = request.action if isinstance(request, wire.Command) else request
-    if viewer.drives and isinstance(marked, wire.Press | wire.Arrange | wire.Undo) and marked.marks:
-        sealer = typed_sealer(room)
-        marked.marks = sealed_marks(marked.marks, sealer) if sealer else marked.marks
+    at = request.at if isinstance(request, wire.Command | wire.Ahead) else None
+    branch = room.audience.branch_shown_to(viewer)
+    prepare = drivers_commands(room, vault, branch, at) if viewer.drives else as_meant
+    match request:
+        case wire.Command():
+            request.before = tuple(map(prepare, request.before))
+            request.text = prepare(request.text)
+            request.also = request.also and tuple(map(prepare, request.also))
+        case wire.Will() | wire.Ahead():
+            request.commands = tuple(map(prepare, request.commands))
+    for marked in _with_marks(request) if viewer.drives else ():
+        if marked.marks:
+            marked.marks = sealed_marks(marked.marks, prepare)
+
+
+def _with_marks(request: wire.Request) -> Sequence[wire.Press | wire.Arrange | wire.Undo | wire.PastAction]:
+    match request:
+        case wire.Command() | wire.Return() | wire.StartOver() if request.action is not None:
+            return [request.action]
+        case wire.Arrange() | wire.Undo():
+            return [request]
+        case wire.Adopt():
+            return request.actions
+    return []

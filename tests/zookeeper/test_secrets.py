@@ -228,7 +228,7 @@ def test_a_room_stored_without_sealing_opens_whole_and_sealed(
     """With `is_forgotten`, the commands are gone, and only keyframes hold the secrets."""
     settings = {"database": str(tmp_path / "kept.db"), "live_loopback_drives": False, "max_events": 2000}
     with monkeypatch.context() as earlier:
-        earlier.setattr(Guard, "seal", lambda self, frame, is_alone: frame)
+        earlier.setattr(Guard, "seal", lambda self, frame: frame)
         if is_forgotten:
             earlier.setattr(timeline, "KEEP_COMMANDS", 3)
             earlier.setattr(persistence, "EVENTS", 300)

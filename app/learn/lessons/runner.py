@@ -217,7 +217,7 @@ class Watch:
         """Continue the run to event `seq`, with the journal's commands where they were given. After so many
         seconds of processor time it stops, and the next call continues. Raises Refused if the branch does not
         begin at this challenge."""
-        if journal[: len(self.journal)] != self.journal or seq < self.start.seq:
+        if _outline(journal[: len(self.journal)]) != _outline(self.journal) or seq < self.start.seq:
             raise Refused("not-this-challenge")
         until = time.thread_time() + seconds
         for at_seq, at_time, text in journal[len(self.journal) + self.commands_given :]:
@@ -413,3 +413,8 @@ def _follow_script(watch: Watch, sim: Simulation, challenge: Challenge) -> tuple
         lost = lost or (watch.lost_after is not None and watch.reached is None)
         if watch.reached or sim.now > last + micros(challenge.within) or not sim.step(last + PATIENCE):
             return refused, lost
+
+
+def _outline(journal: Journal) -> Journal:
+    """Return commands without what they tell ZooKeeper's shell, because a room may have sealed that."""
+    return [(seq, at, text.partition(" zk ")[0]) for seq, at, text in journal]
