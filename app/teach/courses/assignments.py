@@ -47,7 +47,7 @@ class Item(msgspec.Struct, frozen=True, omit_defaults=True):
     """The ids of the question's choices, once an edit has made them differ from its indexes."""
 
     def own_task(self, is_over: bool = False) -> QuestionTask | None:
-        return self.question and QuestionTask(self.id, self.question, self.choices, is_over)
+        return QuestionTask(self.id, self.question, self.choices, is_over) if self.question else None
 
     def describe(self, lessons: Path | None) -> dict[str, Any]:
         if own := self.own_task():

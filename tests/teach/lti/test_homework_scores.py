@@ -15,9 +15,11 @@ import pytest
 from app.teach.classes.events import Assign
 from tests.serving import Served, wait_until
 from tests.teach.classes.homework import ELECT, QUORUM, Student, tomorrow
+from tests.teach.classes.test_keys import plan_of
 from tests.teach.lti.platform import Platform
 from tests.teach.lti.test_choosing import choose, ticket
 from tests.teach.lti.test_lti import Visitor, solve
+from tests.web.test_given import bring, packed
 
 
 def wait_for_score(served: Served, platform: Platform, link: str, given: int, maximum: int) -> None:
@@ -69,6 +71,20 @@ def test_challenges_and_skills_of_a_class_are_one_score(served: Served, platform
     assert [row[-1] for row in csv.reader(get("students.csv").text.splitlines())] == ["score, of 3", "2"]
     sheet = ZipFile(BytesIO(get("class.xlsx").content)).read("xl/worksheets/sheet1.xml").decode()
     assert re.findall(r"<v>([^<]*)</v>", sheet)[-1] == "2"
+
+
+@pytest.mark.ci
+def test_a_lesson_that_an_early_end_withholds_leaves_the_score(served: Served, platform: Platform) -> None:
+    teacher, visitor = (Visitor(served, platform, person, "early") for person in "17")
+    plan = plan_of(
+        *({"kind": "lesson", "lesson": it} for it in ("2pc-blocks", bring(served, packed())["name"]))
+    )
+    id = teacher.post("lti/open", ticket=teacher.enter()["ticket"], plan=plan)["url"].split("/")[-2]
+    visitor.enter()
+    solve(visitor, id)
+    wait_for_score(served, platform, "early", 1, 2)
+    teacher.post(f"classes/{id}/end", 204)
+    wait_for_score(served, platform, "early", 1, 1)
 
 
 def test_the_teacher_decides_whether_challenges_count(served: Served, platform: Platform) -> None:
