@@ -53,7 +53,6 @@ from app.teach.classes.keeping import ClassFacts, Keeper, StoredClass
 from app.teach.classes.moderation import needs_moderation
 from app.teach.classes.more_time import as_stored
 from app.teach.classes.play import Inboxes, answering_node, answers_of, as_predicted, choose, play, ways_of
-from app.teach.classes.practice.views import sheet_for
 from app.teach.classes.reduce import fold, reduce, unique_name
 from app.teach.classes.rules import Audience, find_person
 from app.teach.classes.screen import Ending, Lecture
@@ -478,9 +477,8 @@ class Session:
                 self._show_sheet(link)
 
     def _show_sheet(self, link: Viewer) -> None:
-        question = self.state.question
-        if question and (sheet := sheet_for(question, link.seat, question.phase == "revealed")):
-            link.push(wire.message("sheet", **sheet))
+        if sheet := messages.sheet(self.state, link.seat):
+            link.push(sheet)
 
     async def hang_up(self, seat: str = LEAD) -> None:
         """Disconnect all pages of a seat, so that they reconnect with the link that holds now."""

@@ -11,7 +11,7 @@ from app.rooms.shared import SharedHub
 from app.rooms.viewer import Send, Viewer
 from app.server.socket import Socket, Visit
 from app.sim.errors import Refused
-from app.teach.classes.events import LEAD, PROJECTOR, Said
+from app.teach.classes.events import LEAD, PROJECTOR, End, Said
 from app.teach.classes.keeping import Role
 from app.teach.classes.plan import ScreenName
 from app.teach.classes.presses import Way
@@ -19,6 +19,7 @@ from app.teach.classes.registry import Classes
 from app.teach.classes.session import Session
 from app.teach.courses.rights import check_role
 from app.teach.lecture.conductor import Conductor
+from app.teach.web.class_scores import record_final_scores
 from app.texts import Lang
 from app.visitors import from_this_machine
 
@@ -74,6 +75,8 @@ class ClassVisit(Visit):
         else:
             check_role(session, self._role, request.event)
             verdict, number = None, session.say(self.viewer.seat, request.event, self.viewer)
+            if isinstance(request.event, End):
+                await record_final_scores(session, self._conductor.shelf)
         kept = await session.is_stored() if number else not session.keeper.database.trouble
         more: dict[str, Any] = ({"verdict": verdict} if verdict else {}) | ({} if kept else {"kept": False})
         return wire.message("ok", id=request.id, **more)
