@@ -61,7 +61,7 @@ from app.teach.lecture.part_rooms import (
     services_of,
     stand_at_pose,
 )
-from app.teach.lecture.scenario_screens import play_scenario
+from app.teach.lecture.scenario_screens import note_if_watched, play_scenario
 from app.teach.lecture.screens import screens_of, unfold
 from app.teach.lecture.solutions import solved_run
 from app.texts import Lang
@@ -249,6 +249,8 @@ class Conductor:
         if show.reopens and session.state.question:
             session.say(LEAD, Reopen(session.state.question.id))
         room, part = session.room, session.state.parts[screen.part] if session.state.parts else None
+        if isinstance(part, ScenarioPart):
+            note_if_watched(session, part, screen)
         if room and isinstance(part, ExperimentPart):
             stand_at_pose(room, part, screen)
         elif room and screen.clip and isinstance(part, ScenarioPart):
