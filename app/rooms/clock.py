@@ -75,8 +75,8 @@ class Clock:
                     self._advance(branch, seconds, show)
 
     def tick_for_clients(self, wall_seconds: float) -> None:
-        """Advance only the room's branch, and only if external clients use it."""
-        if self.has_clients and self._tree.current.playing:
+        """Advance only the room's branch, and only while external clients wait for it."""
+        if self.is_waited_for:
             self._advance(self._tree.current, wall_seconds, show=True)
 
     def leap(self) -> bool:

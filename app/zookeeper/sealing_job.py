@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import asyncio
 import copy
+import gc
 import logging
 import threading
 import time
@@ -115,6 +116,7 @@ class SealingJob:
     def _check(self) -> None:
         """Wait for a turn of the event loop after each slice, so that the two do not compete for long."""
         if time.monotonic() > self._slice_ends:
+            gc.collect(1)  # little by little: a collection of many slices' objects would stop all threads
             has_turned = threading.Event()
             self._loop.call_soon_threadsafe(has_turned.set)
             has_turned.wait(MAX_WAIT_SECONDS)
