@@ -17,6 +17,7 @@ from app.storage.writer import NotNow, Writer, group_by_statement, log
 
 DISK = ("SQLITE_FULL", "SQLITE_IOERR", "SQLITE_READONLY", "SQLITE_BUSY", "SQLITE_CANTOPEN", "SQLITE_CORRUPT")
 """Errors of the disk, which concern all writes. With any other error, the writer looks for those at fault."""
+BEGIN_TRIES = 25
 
 
 class Sqlite(Writer):
@@ -54,7 +55,7 @@ class Sqlite(Writer):
         """Run a transaction: all of it is written, or nothing. Raises NotNow."""
         try:
             await self._roll_back()
-            await self._db.execute("BEGIN IMMEDIATE")
+            await self._begin_writing()
         except Exception as error:
             raise NotNow(reason(error)) from None
         try:
@@ -66,6 +67,17 @@ class Sqlite(Writer):
             if getattr(error, "sqlite_errorname", "").startswith(DISK):
                 raise NotNow(reason(error)) from None
             raise
+
+    async def _begin_writing(self) -> None:
+        """Begin a transaction, after that of a command such as `tidy`. The connection's own timeout is short,
+        because a checkpoint must not wait for a backup."""
+        for tries_left in reversed(range(BEGIN_TRIES)):
+            try:
+                await self._db.execute("BEGIN IMMEDIATE")
+                return
+            except sqlite3.OperationalError as error:
+                if not tries_left or getattr(error, "sqlite_errorname", "") != "SQLITE_BUSY":
+                    raise
 
     async def _roll_back(self) -> None:
         if self._db.in_transaction:

@@ -23,7 +23,7 @@ from app.teach.courses.deleting import WITH_NAMES, drop_course
 KINDS = ("courses", "classes", "plans", "lessons", "images", "rooms")
 """In the order of deletion: each may need those after it."""
 PAGE_ROWS = 200
-BATCH_ROWS = 20
+BATCH_ROWS = {"courses": 1, "classes": 100, "plans": 100, "lessons": 20, "images": 20, "rooms": 100}
 PAUSE_SECONDS = 0.02
 """Between two batches. SQLite takes one writer at a time, and the server's writes must not wait long."""
 
@@ -109,7 +109,7 @@ async def _images_only_in(db: Database, plans: set[str]) -> list[Unused]:
 async def delete_unused(db: Database, since_ms: int, found: dict[str, list[Unused]]) -> None:
     """Delete what `find_unused` has found, in small transactions. Raises NotKept."""
     for kind in KINDS:
-        for batch in batched(found[kind], 1 if kind == "courses" else BATCH_ROWS, strict=False):
+        for batch in batched(found[kind], BATCH_ROWS[kind], strict=False):
             for item in batch:
                 await _delete(db, kind, item.id, since_ms)
             await keep(db, db.last_write)

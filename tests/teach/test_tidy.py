@@ -8,7 +8,8 @@ import pytest
 from app.__main__ import main
 from app.learn.lessons.visitors_lessons import name_of
 from app.storage.digest import digest
-from app.storage.file import connect
+from app.storage.file import connect, connect_beside_server
+from app.storage.sqlite import Sqlite
 from app.teach import tidy
 from app.teach.courses.deleting import erase_from_classes
 from tests.serving import serving
@@ -147,6 +148,26 @@ def test_what_is_used_after_the_listing_stays():
             1,
             True,
         )
+
+
+@pytest.mark.anyio
+async def test_the_server_waits_for_a_transaction_of_the_command(file, monkeypatch):
+    server = Sqlite(file)
+    await server.open()
+    execute, begun = server._db.execute, []
+    with closing(connect_beside_server(file)) as command:
+        command.execute("BEGIN IMMEDIATE")
+
+        def commit_at_the_second_try(sql):
+            begun.append(sql)
+            if begun.count("BEGIN IMMEDIATE") == 2:
+                command.commit()
+            return execute(sql)
+
+        monkeypatch.setattr(server._db, "execute", commit_at_the_second_try)
+        is_stored = await server.wait_until_settled(server.write("INSERT INTO plan VALUES ('a', '{}', 0)"))
+    await server.close()
+    assert is_stored
 
 
 def test_wrong_input_gets_one_sentence(file, capsys):
