@@ -26,6 +26,7 @@ def test_a_typed_secret_leaves_the_viewers_page(open_page: OpenPage, served: Ser
     for number, line in enumerate(["addauth digest me:hidden", "setAcl /a auth::cdrwa", "get /a"], 2):
         type_line(line, number)
     expect(driver.locator(".z-screen")).to_contain_text("6 protected bytes")
+    expect(driver.locator(".z-screen")).to_contain_text("addauth digest me:•••")
     for page in (driver, viewer):
         expect(znode(page, "/a").locator(".zt-padlock")).to_be_visible()
     expect(viewer.locator("body")).not_to_contain_text("hidden")

@@ -1,4 +1,4 @@
-"""A learner may protect a znode that the lesson has written. The room then seals the lesson's own commands."""
+"""A learner may protect a znode that the lesson has written. The room then seals the lesson's commands."""
 
 from app.sim.commands import quote
 from tests.serving import serving, wait_until

@@ -23,8 +23,14 @@ export function commandsIn(text) {
 
 const NOT_FOUND = /^Command not found: Command not found (.*)/s;
 
-/** zkCli answers an unknown command with the list of all commands. The page shows one line instead; the trace and the
- * copied text keep them all.
+/** As in protocols/zookeeper/sealed.py. */
+const SEALED = /~sealed~[\w-]+/g;
+
+/** A line with dots for each sealed value, and a sealed login as it was typed. @param {string} text */
+const withDots = text => text.replace(/addauth sealed (?=\S*~sealed~)/, 'addauth digest ').replace(SEALED, '•••');
+
+/** zkCli answers an unknown command with the list of all commands. The page shows one line instead, and dots for
+ * what is sealed; the trace and the copied text keep it all.
  * @param {{number: number, text: string}[]} output @param {import('../../types.js').I18n} i18n */
 export function withoutUsage(output, {t}) {
   /** @type {typeof output} */ const shown = [];
@@ -32,7 +38,7 @@ export function withoutUsage(output, {t}) {
   for (const line of output) {
     const name = NOT_FOUND.exec(line.text)?.[1];
     while (name !== undefined && isUsage(shown.at(-1)?.text)) shown.pop();
-    shown.push(name === undefined ? line : {...line, text: t('zk.shell.unknown', {name})});
+    shown.push({...line, text: name === undefined ? withDots(line.text) : t('zk.shell.unknown', {name})});
   }
   return shown;
 }
