@@ -122,7 +122,7 @@ def test_each_sentence_is_true_after_a_fault_at_each_beat_of_a_request(browser, 
             "2pc",
             3,
             FAULTS[1],
-            ["n1 writes the commit", "all had voted yes. n3 is down"],
+            ["n1 writes the commit", "every yes came in time. n3 is down"],
         ),
         ("2pc", 3, FAULTS[4], ["cannot decide alone", "certain to stay blocked"]),
         ("raft", 3, FAULTS[4], ["n3, n4 are cut off", "It is committed"]),
@@ -188,7 +188,7 @@ def test_a_lock_is_taken_and_given_up_in_different_words(browser: Browser) -> No
 @pytest.mark.parametrize(
     ("service", "votes", "fault", "result"),
     [
-        ("2pc", "commit.yes", FAULTS[1], "all had voted yes. n3 is down"),
+        ("2pc", "commit.yes", FAULTS[1], "every yes came in time. n3 is down"),
         ("3pc", "commit.commit.acked", FAULTS[4], "was certain to commit"),
     ],
 )

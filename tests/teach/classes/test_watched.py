@@ -4,9 +4,9 @@ import json
 
 import msgspec
 
-from app.teach.classes.events import LEAD, Watched, Went
+from app.teach.classes.events import LEAD, End, Watched, Went
 from app.teach.classes.facts import Fact, pack, unpack
-from app.teach.classes.watched import experiments_of
+from app.teach.classes.watched import MAX_WATCHED, experiments_of
 from tests.serving import serving
 from tests.teach.classes.test_experiments import LINK, PREDICTION, SLIDE, TOLD
 from tests.teach.classes.test_lecture import held_on
@@ -33,6 +33,45 @@ async def test_no_ending_is_given_out_during_a_prediction(world):
     assert not experiments_of(world.state)
     await world.say(world.desk, "reveal")
     assert experiments_of(world.state)
+
+
+def scenario(name, **fields):
+    return {"kind": "scenario", "scenario": name} | fields
+
+
+def links(world):
+    return [it["link"] for it in experiments_of(world.state)]
+
+
+@held_on(
+    scenario("2pc-veto"),
+    scenario("2pc-blocking", hidden=True),
+    scenario("3pc-split"),
+    scenario("60-figure-8"),
+    scenario("nwr-cap"),
+)
+async def test_a_scenario_of_the_plan_is_listed_once_it_has_been_shown_to_its_end(world):
+    await world.press(times=3)
+    assert links(world) == []
+    await world.press()
+    await world.press("back")
+    await world.press(times=3)
+    assert world.position.screen.id == "2/1"
+    await world.press("jump", "3/scenario")
+    while world.position.screen.part == 3:
+        await world.press()
+    await world.restart()
+    world.session.say(LEAD, End())
+    assert links(world) == ["/show/2pc-veto", "/open?scenario=60-figure-8"]
+    assert experiments_of(world.state)[0]["title"] == {"en": "One no vetoes", "zh": "一票否决"}
+
+
+@held_on(scenario("2pc-veto"), SLIDE)
+async def test_a_full_list_does_not_stop_the_class(world):
+    for number in range(MAX_WATCHED):
+        world.session.say(LEAD, Watched(**FIRST | {"story": str(number)}))
+    await world.press(times=5)
+    assert world.position.screen.id == "1/slide"
 
 
 @held_on(SLIDE)
