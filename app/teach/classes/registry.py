@@ -221,11 +221,11 @@ class Classes:
         return session, token
 
     def _make_way(self) -> bool:
-        return places.make_way(self.sessions.values(), self._settings.max_classes)
+        return places.make_way([*self.sessions.values()], self._settings.max_classes)
 
     def check_share(self, holder: str) -> None:
         """Raise Refused if the classes of that address take its share of the places."""
-        places.check_share(self.sessions.values(), holder, self._settings.max_classes)
+        places.check_share([*self.sessions.values()], holder, self._settings.max_classes)
 
     @contextlib.contextmanager
     def discarding_on_failure(self, session: Session) -> Iterator[None]:
