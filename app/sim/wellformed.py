@@ -7,7 +7,7 @@ import json
 import math
 import re
 from collections.abc import Iterator
-from itertools import accumulate
+from itertools import accumulate, count
 from typing import Any
 
 from app.sim.errors import Refused
@@ -17,6 +17,7 @@ DEEPEST = 100
 MOST_DIGITS = 4_300
 """Python reads no longer integer (`sys.int_info.default_max_str_digits`)."""
 
+MAX_NEARLY_INFINITE = 10_000
 MOST_PARTS = 200_000
 """Lists and objects of a message: two megabytes of empty ones take long to read."""
 
@@ -66,10 +67,13 @@ def check_json(text: str) -> None:
 
 def check_finite(text: str) -> None:
     """Raise Refused (`json-place`) for `NaN`, `Infinity` or a number such as `1e999`. Python's parser accepts
-    them, but a browser's does not, and no answer can contain them."""
-    place = 0
+    them, but a browser's does not, and no answer can contain them. Numbers that come close to that are
+    converted one by one, so only `MAX_NEARLY_INFINITE` of them are accepted."""
+    place, floats = 0, count()
     while (skipped := _FINITE.match(text, place)) and (number := _NUMBER.match(text, skipped.end())):
-        if not number["integer"] and not math.isfinite(float(number[0])):
+        if not number["integer"] and (
+            next(floats) >= MAX_NEARLY_INFINITE or not math.isfinite(float(number[0]))
+        ):
             is_word = number[0][-1].isalpha()
             what = Refused("json-constant", what=number[0]) if is_word else Refused("json-huge")
             raise at_place(text, number.start(), what)

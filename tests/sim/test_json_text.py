@@ -33,6 +33,7 @@ from tests.sweeping import examples, for_each
         ('{"NaN": "\\" NaN",\n"a": NaN}', 2, "constant"),
         ("[true, null, 1e300, -1.5e-999,\n-Infinity]", 2, "constant"),
         ("[1,\n1e999]", 2, "huge"),
+        (f"[{'1e200,' * 10_000}\n1e200]", 2, "huge"),
         (f"[{'9' * 400},\n-{'9' * 400}.0]", 2, "huge"),
         ('{"a": "b, "c":\n"NaN"}', 1, "comma"),
     ],
