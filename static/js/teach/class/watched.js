@@ -39,8 +39,10 @@ export class Watched {
     const name = this.desk.model.everybody.isLive && !store.isPrivate && claimOnStage(store);
     if (!name || !origin || origin.since || origin.actions.length || isPreparing) return undefined;
     const link = claimAddress(name);
-    if (link !== this.current?.story)
-      this.current = {story: link, record: Promise.resolve({title: store.room.title, link}), isReported: false};
+    if (link !== this.current?.story) {
+      const record = Promise.resolve({title: store.room.title ?? {}, link});
+      this.current = {story: link, record, isReported: false};
+    }
     return this.current.record;
   }
 
