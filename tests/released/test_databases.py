@@ -13,6 +13,7 @@ import pytest
 
 from app.rooms import wire
 from app.rooms.hub import LIVE
+from app.rooms.quotas import PLANS
 from app.rooms.room import Room
 from app.teach.classes.results import attempts_of
 from tests.released.stored import HERE, serving_sample
@@ -257,3 +258,17 @@ def test_a_class_returns_from_its_live_cluster_to_its_vote(opened) -> None:
         assert session.state.question.answers == {"p1": "1"}
         parts = lead.http.get(f"/api/classes/{id}/storyboard").json()["plan"]["parts"]
         assert parts[1] == was["live_cluster"]["experiment"]
+
+
+def test_answers_to_an_edited_question_and_the_share_of_an_address_are_there(opened) -> None:
+    served, was = opened
+    if "edited_question" in was:
+        quiz, teacher = was["edited_question"], Browser(served)
+        path = f"/api/courses/{quiz['course']}"
+        teacher.post("teacher/enter", 204, token=quiz["teacher"])
+        students = teacher.http.get(f"{path}/marks").json()["students"]
+        assert {it["name"]: it["scores"][0] for it in students} == quiz["scores"]
+        attempts = teacher.http.get(f"{path}/export").json()["attempts"]
+        assert [it["attempt"]["response"] for it in attempts] == quiz["answers"]
+        admission = served.work(served.state.quotas.admit(PLANS, "192.0.2.1"))
+        assert served.work(PLANS.count(served.database, admission.holder)) == 1
