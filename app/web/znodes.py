@@ -7,7 +7,7 @@ from bisect import bisect_left
 from collections.abc import Iterator
 from contextlib import suppress
 from functools import lru_cache
-from itertools import islice
+from itertools import batched, islice
 from typing import Annotated, Any
 
 from fastapi import APIRouter, Query, Response
@@ -31,6 +31,7 @@ from protocols.zookeeper.znode import Znode
 
 MOST_CHILDREN, MOST_FOUND, MOST_EXPORTED, MOST_OFFERED = 500, 200, 10_000, 200
 MOST_OUTLINED, OUTLINED_BYTES = 20_000, 96
+EXPORTED_AT_ONCE = 500
 DIGITS = 10
 """A sequential znode's name ends with so many; nothing else tells that it is one."""
 router = APIRouter(prefix="/api/rooms/{room}/branches/{branch}/znodes", tags=["zookeeper"])
@@ -182,10 +183,13 @@ async def export(ensemble: AnEnsemble, server: AServer, reader: AReader, path: A
     `data`. Parents come first. A protected znode is `withheld` without `Authorization: Bearer TOKEN`."""
     if path not in server.tree:
         raise Refused("no-such-znode", path=path[:100], node=server.name)
-    size = server.tree.count_below(path) + 1
+    size = await asyncio.to_thread(server.tree.count_below, path) + 1
     if size > MOST_EXPORTED:
         raise Refused("too-many-znodes", path=path[:100], count=size, most=MOST_EXPORTED)
-    rows = [_znode_export(p, node, reader) for p, node in server.tree.walk(path)]
+    rows: list[dict[str, Any]] = []
+    for znodes in batched(server.tree.walk(path), EXPORTED_AT_ONCE, strict=False):
+        rows += [_znode_export(p, node, reader) for p, node in znodes]
+        await asyncio.sleep(0)  # not in a thread, because the reader looks at the room as it is now
     about = {"server": server.name, "zxid": server.state.last_processed, "root": path}
     return Response(
         encode({"zookeeper": about, "znodes": rows}),
