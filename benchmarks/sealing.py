@@ -7,6 +7,7 @@ stored in SQLite. The time of all threads counts, because the loop can wait for 
 from __future__ import annotations
 
 import asyncio
+import math
 import sys
 import time
 from collections.abc import Iterator
@@ -22,17 +23,23 @@ ONLY_BY_NAME = True
 GOAL_MS = 150
 WRITES = (400, 20_000)
 AT_ONCE = 100
+AFTERWARDS_SECONDS = 2
 
 
 async def longest_stall(room: Live) -> tuple[float, float]:
-    """Return the longest turn of the loop until the gate opens again, and the time of all turns."""
-    gate, longest, begun = room.room.gate, 0.0, time.process_time()
-    has_closed = False
-    while gate.is_closed or not has_closed:
-        has_closed, before = has_closed or gate.is_closed, time.process_time()
+    """Return the longest turn of the loop until shortly after the gate has opened again, and the time of the
+    turns for which it was closed."""
+    longest, closed, ends = 0.0, 0.0, math.inf
+    while time.monotonic() < ends:
+        before = time.process_time()
         await asyncio.sleep(0.002)
-        longest = max(longest, time.process_time() - before)
-    return longest, time.process_time() - begun
+        turn = time.process_time() - before
+        longest = max(longest, turn)
+        if room.room.gate.is_closed:
+            closed, ends = closed + turn, math.inf
+        elif closed:
+            ends = min(ends, time.monotonic() + AFTERWARDS_SECONDS)
+    return longest, closed
 
 
 def measure(writes: int) -> Ratio:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 from dataclasses import dataclass
 from itertools import batched, chain
 from typing import cast
@@ -48,7 +49,11 @@ def rows_of(record: Record, branch: Branch) -> BranchRows:
     """Return the rows of a branch that has no actions, and that nobody else uses."""
     recorder = _Recorder()
     persistence = Persistence(record, WriteBarrier(), lambda _: False, cast(Database, recorder))
-    persistence.store_branch(branch)
+    gc.disable()  # a keyframe's many temporary objects would start a collection, which stops every thread
+    try:
+        persistence.store_branch(branch)
+    finally:
+        gc.enable()
     writes = [(KEYFRAME, row) for row in recorder.rows[KEYFRAME]]
     placeholders = COMMAND[COMMAND.rindex("(") :]
     for rows in batched(recorder.rows[COMMAND], ROWS_PER_INSERT, strict=False):
