@@ -21,7 +21,7 @@ from hypothesis import settings
 
 from app.jobs import process
 from app.jobs.process import WorkerProcess
-from app.rooms.hub import GARBAGE
+from app.rooms.hub import GC_THRESHOLDS
 from tests.isolation import protocols_restored
 from tests.needs import look_everywhere, need, report
 from tests.postgresql import Postgresql, shared
@@ -38,7 +38,7 @@ os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 look_everywhere()
 # A script's background job ignores Ctrl+C, and so would all programs that tests start and end that way.
 signal.signal(signal.SIGINT, signal.default_int_handler)
-gc.set_threshold(GARBAGE)
+gc.set_threshold(*GC_THRESHOLDS)
 # A worker process that yields to all other tests needs minutes for the work of seconds.
 process.NICENESS = 0
 settings.register_profile("repeatable", deadline=None, derandomize=True)

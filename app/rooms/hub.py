@@ -31,7 +31,9 @@ LIVE = "live"
 LETTERS = "abcdefghijkmnpqrstuvwxyz23456789"  # none that is mistaken for another on a projector
 ID_LETTERS = 10
 """Enough that a new room never gets the id of a sleeping one, although the database is not asked."""
-GARBAGE = 20_000  # new objects after which the garbage collector runs
+GC_THRESHOLDS = (5_000, 3, 100)
+"""A collection stops all rooms, so the young generations are small. A run makes many objects and hardly a
+cycle, so full collections are rare."""
 TURN = 0.0005
 """Seconds after which a thread that computes lets the rooms go on. With Python's usual 5 ms, a few threads
 that make pages held them up for a third of a second."""
@@ -307,7 +309,7 @@ class Hub:
     # -- time ------------------------------------------------------------------------------------
 
     def start(self) -> None:
-        gc.set_threshold(GARBAGE)  # a run makes many objects and hardly a cycle: there is little to find
+        gc.set_threshold(*GC_THRESHOLDS)
         gc.collect()
         gc.freeze()  # what start-up made stays; collections need not look at it again
         sys.setswitchinterval(TURN)
