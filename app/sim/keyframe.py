@@ -68,10 +68,16 @@ def check(sim: Simulation, data: bytes) -> None:
 
 def is_whole(data: bytes) -> bool:
     """Return whether the moment lacks no value that this version of the program needs."""
+    if is_first(data):
+        return True
     try:
-        return is_first(data) or bool(_read_description(data))
+        told = _read_description(data)
     except Unreadable:
         return False
+    processes = told.get("processes", []) if isinstance(told, dict) else []
+    while processes:
+        processes.pop()  # freed one at a time, so that other threads get a turn
+    return bool(told)
 
 
 def thaw(config: ClusterConfig, data: bytes, lacking: bool = False) -> Simulation:
