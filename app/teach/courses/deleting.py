@@ -93,8 +93,8 @@ async def erase_from_classes(db: Database, classes: Classes) -> None:
                 await keep(db, db.write(done, id, person))
     finally:
         purged = Keeper(db).purge() if has_deleted else 0
-    with suppress(HeldElsewhere):
-        await db.wait_until_settled(purged)
+    with suppress(HeldElsewhere, NotKept):  # as above: what is left stays noted, for the next round
+        await keep(db, purged)
 
 
 async def _carry_out(classes: Classes, session: Session, person: str) -> None:
