@@ -5,15 +5,24 @@ import {fetchJson} from '../../core/api.js';
 import {BASE} from '../../core/base.js';
 import {dateText} from '../../core/dates.js';
 import {localTime} from '../deadline.js';
+import {outcomeOf} from '../outcome.js';
 import {endOfDayIn, shortDayText, timeOf, timeZone} from './days.js';
 import {onSubmit} from './page.js';
 import {dueFor, sortStudents, standing} from './ranking.js';
 
 /** @import {CoursePage} from './lead-main.js' */
-/** @import {Column, Student, Task} from './wire.js' */
-/** @typedef {{id: string, tasks: (Task & {begun: boolean, complete: boolean})[]}} Work a student's tasks in one assignment */
+/** @import {Column, Student} from './wire.js' */
+/** @typedef {{id: string, tasks: import('../../learn/progress/handing.js').Task[]}} Work a student's tasks in one assignment */
 
 const EXTENSION_DAYS = 7;
+/** The text and the class of each outcome's tag. */
+const TAGS = {
+  complete: ['teach.marks.complete', 'tc-good'],
+  wrong: ['teach.marks.wrong', 'tc-bad'],
+  closed: ['teach.marks.closed', ''],
+  begun: ['teach.marks.begun', ''],
+  new: ['teach.marks.not-begun', ''],
+};
 
 /** @param {CoursePage} page @param {string} id */
 export function showStudent(page, id) {
@@ -86,9 +95,11 @@ function result(page, student, assignment, score, work) {
   const state = standing(student, assignment, score, Date.now());
   const day = dateText(dueFor(student, assignment), i18n);
   const tasks = work.find(({id}) => id === assignment.id)?.tasks ?? [];
-  const task = (/** @type {Work['tasks'][number]} */ {title, begun, complete}) =>
-    html`<li class="tc-item"><span>${page.say(title)}</span>
-      <span class="tc-tag ${complete ? 'tc-good' : ''}">${t(`teach.marks.${complete ? 'complete' : begun ? 'begun' : 'not-begun'}`)}</span></li>`;
+  const task = (/** @type {Work['tasks'][number]} */ it) => {
+    const [text, tone] = TAGS[outcomeOf(it)];
+    return html`<li class="tc-item"><span>${page.say(it.title)}</span>
+      <span class="tc-tag ${tone}">${t(text)}</span></li>`;
+  };
   return html`<li><details class="tc-result"><summary><span><b>${assignment.title}</b>
         <small>${t(assignment.id in student.dues ? 'teach.extension.until' : 'teach.assignment.due', {day})}${state === 'overdue' ? ` · ${t('teach.marks.late')}` : ''}</small></span>
       <span class="tc-mark tc-${state}">${score ?? '–'} / ${assignment.of}</span></summary>
