@@ -16,6 +16,7 @@ from app.teach.classes.disclosure import key_of, may_name, reached_parts
 from app.teach.classes.plan import LessonPart
 from app.teach.classes.registry import seat_cookie
 from app.teach.classes.state import ClassState, Question
+from app.teach.classes.watched import experiments_of
 from app.teach.courses.agenda import agenda_of, calendar_of
 from app.teach.courses.course import Course, courses_with_ids
 from app.teach.courses.reports import state_of
@@ -23,9 +24,10 @@ from app.teach.courses.seats import classes_of, count_present, live_class, seats
 from app.teach.courses.students import Student, has_roster
 from app.teach.lecture.lesson_rooms import explanation_of
 from app.teach.lecture.part_rooms import brings_stage
+from app.teach.lecture.screens import title_of
 from app.teach.web.class_access import SomeClasses, delete_cookie, private_json
 from app.teach.web.class_lead_link import PrivateLink, with_qr_code
-from app.teach.web.class_plan import outline, reached_slides
+from app.teach.web.class_plan import reached_slides
 from app.teach.web.course_access import (
     ACourse,
     ADatabase,
@@ -161,9 +163,10 @@ async def review_class(
     if state is None:
         raise Refused("unknown-class", name=held)
     settings, base = request.app.state.settings, prefix(request)
-    review = await asyncio.to_thread(_review, state, past[held].title, shelf, settings, base)
+    runs = await asyncio.to_thread(_runs, state, past[held].title, shelf, settings, base)
     questions = await asyncio.to_thread(lambda: [_asked(state, it, shelf, base) for it in state.questions])
-    return private_json(review | {"questions": questions})
+    slides = await asyncio.to_thread(reached_slides, state)
+    return private_json({"slides": slides, "runs": runs, "questions": questions})
 
 
 def _asked(state: ClassState, q: Question, shelf: Shelf, base: str) -> dict[str, Any]:
@@ -177,20 +180,30 @@ def _asked(state: ClassState, q: Question, shelf: Shelf, base: str) -> dict[str,
     return asked | ({"truth": key.truth, "explanation": key.explanation} if key else {})
 
 
-def _review(
+def _runs(
     state: ClassState, title: dict[str, str], shelf: Shelf, settings: Settings, base: str
-) -> dict[str, Any]:
-    """Return the slides up to the last part that the class came to, and its clusters, without hidden parts.
-    A lesson leads to its own page, which tells the story of the run, or else to its room."""
-    progress = state.progress
+) -> list[dict[str, Any]]:
+    """Return the lessons and rooms of the parts that the class came to, then the stories that it has seen to
+    their ends. A story that has the title of a room is listed in its stead, with that `room`."""
+    runs, rooms = [], state.progress.rooms
+    stories = [
+        {"title": it["title"], "url": it["link"] and base + it["link"], "isOther": it["isOther"]}
+        for it in experiments_of(state)
+    ]
+
+    def add_room(number: int, name: dict[str, str]) -> None:
+        url = settings.address_of_room(rooms[number])
+        if story := next((it for it in stories if it["title"] == name and "room" not in it), None):
+            story["room"] = url
+        else:
+            runs.append({"title": name, "url": url})
+
     if not state.parts:
-        return {"slides": [], "runs": [{"title": title, "url": settings.address_of_room(progress.rooms[0])}]}
-    lines, runs = outline(progress.plan, shelf), []
+        add_room(0, title)
     for number, part in reached_parts(state).items():
         if isinstance(part, LessonPart) and may_name(state, shelf.lesson(part.lesson)):
             url = f"{base}/lessons/{part.lesson}" + f"#{part.first}" * bool(part.first)
-            runs.append({"title": lines[number]["title"], "url": url})
-        elif number in progress.rooms and brings_stage(part):
-            url = settings.address_of_room(progress.rooms[number])
-            runs.append({"title": lines[number]["title"] or title, "url": url})
-    return {"slides": reached_slides(state), "runs": runs}
+            runs.append({"title": title_of(part, shelf), "url": url})
+        elif number in rooms and brings_stage(part):
+            add_room(number, title_of(part, shelf) or title)
+    return runs + stories

@@ -4,6 +4,7 @@ import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {BASE} from '../../core/base.js';
 import {dateText, deadlineText} from '../../core/dates.js';
 import {waitingFor} from '../../learn/progress/handing.js';
+import {outcomeOf} from '../outcome.js';
 
 /** @import {Assignment, Course, PastClass, Task} from '../../learn/progress/handing.js' */
 /** @import {CoursePage} from './main.js' */
@@ -85,8 +86,19 @@ function catchUp(page, held) {
   const runs = page.missedRuns.get(held.id) ?? [];
   return html`<section class="card a-card s-missed"><h2>${i18n.t('mycourse.missed', {title: titleOf(page, held)})}</h2>
     <p class="a-note">${dateText(held.opened, i18n)}</p>
-    ${runs.length ? html`<ul class="s-rows" role="list">${runs.map(({title, url}) => html`<li><div><a href=${url}>${titleOf(page, {title})}</a></div></li>`)}</ul>` : nothing}
+    ${runs.length ? html`<ul class="s-rows" role="list">${runs.map(it => runRow(page, it))}</ul>` : nothing}
     <p><a class="button small" href="#class=${held.id}">${i18n.t('mycourse.missed.review')}</a></p></section>`;
+}
+
+/** @param {CoursePage} page @param {import('./review.js').Run} run */
+export function runRow(page, run) {
+  const {t} = page.i18n;
+  const {url, room, isOther} = run;
+  const title = titleOf(page, run);
+  const ofClass = t('mycourse.review.room');
+  return html`<li><div>${isOther ? html`<span class="a-note">${t('mycourse.review.other')}</span>` : nothing}
+    ${url ? html`<a href=${url}>${title}</a>` : title}</div>
+    ${room ? html`<a class="button small" href=${room} aria-label="${ofClass} · ${title}">${ofClass}</a>` : nothing}</li>`;
 }
 
 /** @param {CoursePage} page @param {Assignment} assignment @param {boolean} isFirst its next task is the page's main action */
@@ -112,11 +124,10 @@ export function dates({i18n}, assignment) {
 
 /** @param {CoursePage} page @param {Assignment} assignment @param {Task} task */
 function stateOf(page, assignment, task) {
-  if (task.complete) return 'complete';
+  const outcome = outcomeOf(task);
+  if (outcome === 'complete') return outcome;
   if (waitingFor(page.id).some(it => it.assignment === assignment.id && it.task === task.id)) return 'waiting';
-  if (task.closed && task.kind === 'question') return 'wrong';
-  if (!isToDo(assignment, task)) return 'missed';
-  return task.begun ? 'begun' : 'new';
+  return outcome === 'wrong' || isToDo(assignment, task) ? outcome : 'missed';
 }
 
 /** @param {CoursePage} page @param {Assignment} assignment @param {Task} task @param {boolean} [isNext] */

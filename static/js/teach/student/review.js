@@ -3,12 +3,12 @@
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {dateText} from '../../core/dates.js';
 import {tryStyles} from '../../core/styles.js';
-import {inLanguage} from '../class/agenda.js';
 import {slideContent} from '../class/board.js';
 import {inOwnLanguage, inWords} from '../class/model.js';
-import {backLink, titleOf} from './overview.js';
+import {backLink, runRow, titleOf} from './overview.js';
 
-/** @typedef {{slides: Parameters<typeof slideContent>[0][], runs: {title: Record<string, string>, url: string}[], questions: Asked[]}} Review */
+/** @typedef {{slides: Parameters<typeof slideContent>[0][], runs: Run[], questions: Asked[]}} Review */
+/** @typedef {{title: Record<string, string>, url: string, room?: string, isOther?: boolean}} Run */
 /** @typedef {import('../class/wire.js').Question & {url?: string}} Asked */
 
 /** @param {import('./main.js').CoursePage} page @param {import('../../learn/progress/handing.js').PastClass} held */
@@ -21,7 +21,7 @@ export async function openReview(page, held) {
     html`<p><button type="button" class="button" @click=${() => page.reportErrors(page.enterClass(held.id))}>${t('mycourse.review.answers')}</button></p>`;
   const runList =
     () => html`<section class="s-part" aria-labelledby="runs"><h3 id="runs">${t('mycourse.review.runs')}</h3>
-    <ul class="card s-rows s-classes" role="list">${runs.map(({title, url}) => html`<li><div><a href=${url}>${inLanguage(title, i18n)}</a></div></li>`)}</ul></section>`;
+    <ul class="card s-rows s-classes" role="list">${runs.map(it => runRow(page, it))}</ul></section>`;
   const slideList =
     () => html`<section class="s-part" aria-labelledby="slides"><h3 id="slides">${t('mycourse.review.slides')}</h3>
     <ol class="s-slides" role="list">${slides.map(slide => html`<li class="card" tabindex="0">${slideContent(slide, i18n)}</li>`)}</ol></section>`;
