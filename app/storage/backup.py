@@ -7,7 +7,7 @@ from contextlib import closing
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from app.storage.file import CannotKeep, connect_beside_server, reason
+from app.storage.file import COPY_MARK, CannotKeep, connect_beside_server, reason
 from app.storage.remote import is_remote
 
 STANDARD_OUTPUT = "-"
@@ -35,6 +35,8 @@ def _write_copy(source: str, path: Path) -> None:
         copy.execute("PRAGMA fullfsync = ON")
         db.backup(copy)
         copy.execute("PRAGMA journal_mode = DELETE")  # reading the copy then makes no files beside it
+        with copy:
+            copy.execute("INSERT OR IGNORE INTO secrets (name, value) VALUES (?, '')", (COPY_MARK,))
         if copy.execute("PRAGMA quick_check(1)").fetchone()[0] != "ok":
             raise CannotKeep(f"{source} is damaged, so no copy was written.")
 

@@ -7,13 +7,15 @@ import os
 import sqlite3
 from functools import lru_cache
 from pathlib import Path
-from secrets import token_urlsafe
+from secrets import token_hex, token_urlsafe
 
 MEMORY = ":memory:"
 OURS = 0x51534350
 """SQLite's `application_id` of our files: QSCP."""
 MAX_CHECKED_BYTES = 16 * 2**20
 """A larger file is read whole only before a migration, so that the start does not grow with it."""
+COPY_MARK = "is-a-copy"
+"""A row of the table `secrets` in a backup that no server has opened yet."""
 MIGRATIONS = Path(__file__).parent / "migrations"
 ELSEWHERE = "Name another file with QUORUMSCOPE_DATABASE, or :memory: to keep nothing."
 IN_USE = "Use that server, stop it, or name another file with QUORUMSCOPE_DATABASE."
@@ -81,11 +83,21 @@ def _open_file(db: sqlite3.Connection, path: str) -> sqlite3.Connection:
     migrate(db)
     db.execute("BEGIN EXCLUSIVE")
     db.execute(f"PRAGMA application_id = {OURS}")  # a write: now it is known that it can be written to
+    _renew_lives_in_a_copy(db)
     db.execute("COMMIT")
     db.execute("PRAGMA wal_checkpoint(TRUNCATE)")  # it may hold what was deleted just before a crash
     db.execute("PRAGMA locking_mode = NORMAL")
     version(db)  # the next access gives the lock back
     return db
+
+
+def _renew_lives_in_a_copy(db: sqlite3.Connection) -> None:
+    """Give each room of a restored backup a new `life`. Open pages have seen what came after the backup, and
+    would otherwise go on in that history. Real clients' sessions stay with their room."""
+    if db.execute("DELETE FROM secrets WHERE name = ?", (COPY_MARK,)).rowcount:
+        suffix = token_hex(4)
+        for table in ("rooms", "zookeeper_sessions"):
+            db.execute(f"UPDATE {table} SET life = substr(life, 1, 12) || ?", (suffix,))
 
 
 def connect_beside_server(path: str) -> sqlite3.Connection:

@@ -11,6 +11,7 @@ import pytest
 
 from app.__main__ import main
 from app.storage.file import CannotKeep, connect, version
+from tests.serving import serving
 
 ROOT = Path(__file__).parents[2]
 ADD = "INSERT INTO secrets (name, value) VALUES (?, 'x')"
@@ -25,7 +26,7 @@ def source(tmp_path, monkeypatch):
 
 def names_in(path):
     with closing(sqlite3.connect(path)) as db:
-        return [name for (name,) in db.execute("SELECT name FROM secrets ORDER BY name")]
+        return [name for (name,) in db.execute("SELECT name FROM secrets WHERE value = 'x' ORDER BY name")]
 
 
 def test_a_copy_beside_a_running_server_has_what_is_committed_and_no_more(source, tmp_path):
@@ -52,6 +53,19 @@ def test_a_copy_after_a_kill_has_the_write_ahead_log_and_can_be_served(source, t
     assert list(copy.parent.iterdir()) == [copy]
     assert copy.stat().st_mode & 0o077 == 0
     connect(str(copy)).close()
+
+
+def test_each_restore_gives_a_room_a_new_life_so_that_open_pages_start_afresh(source, tmp_path):
+    def life_in(database):
+        with serving(database=str(database)) as served:
+            return served.work(served.hub.find("live")).record.life
+
+    original = life_in(source)
+    assert main(["backup", str(tmp_path / "copy.db")]) == 0
+    first, second = (shutil.copy(tmp_path / "copy.db", tmp_path / name) for name in ("first.db", "second.db"))
+    restored = life_in(first)
+    assert len({original, restored, life_in(second)}) == 3
+    assert (life_in(source), life_in(first)) == (original, restored)
 
 
 def test_a_copy_before_an_upgrade_migrates_nothing(source, tmp_path):
