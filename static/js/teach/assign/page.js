@@ -46,8 +46,8 @@ export class HomeworkPage {
     const token = new URLSearchParams(location.hash.slice(1)).get(name);
     if (!token) return false;
     history.replaceState(null, '', location.pathname + location.search);
-    const url = `/api/${this.api}/${path}`;
-    return Boolean(await (name === 'lead' ? postJson(url, {token}) : enterWithLink(url, {token}, this.i18n)));
+    if (name === 'lead') return Boolean(await postJson(`/api/${this.api}/${path}`, {token}));
+    return Boolean(await enterWithLink(`/api/${this.api}/${path}`, {token}, this.i18n));
   }
 
   /** @param {Record<string, string>} text in both languages */
