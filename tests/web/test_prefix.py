@@ -102,7 +102,7 @@ def sources() -> Iterator[tuple[Path, str]]:
 
 
 TAKES_A_PATH = re.compile(
-    r"(?<!this\.)(?<!store\.)(fetch|post)Json\($|(\.json|\bpost)\($|agendaSource\(.*$"
+    r"(?<!this\.)(?<!store\.)(fetch|post)Json\($|(\.json|\bpost|\benterWithLink)\($|agendaSource\(.*$"
     r"|\.(has|includes|replace)\((ROOM, )?$|href\$=$|\baddress(Of)?\b.*$"
 )
 """Functions that put the prefix before it themselves."""
