@@ -10,6 +10,7 @@ from app.learn.lessons import shelf as shelves
 from app.learn.lessons import visitors_lessons
 from app.learn.lessons.shelf import Shelf
 from app.learn.lessons.submitted import examine
+from app.rooms.quotas import LESSONS, Admission
 from tests.serving import PATIENCE, serving
 from tests.web.test_given import packed
 
@@ -34,5 +35,6 @@ def test_a_kept_run_waits_for_no_other(monkeypatch):
 def test_nor_does_that_of_an_uploaded_lesson(monkeypatch):
     with serving(live=False) as served:
         shelf, (text, _) = served.state.lessons, examine(b64decode(packed()))
-        names = [visitors_lessons.name_of(served.work(shelf.visitors_lessons.add(text))) for _ in range(2)]
+        keys = [served.work(shelf.visitors_lessons.add(text, Admission(LESSONS, ""))) for _ in range(2)]
+        names = map(visitors_lessons.name_of, keys)
         assert is_given_beside_a_slow_run(monkeypatch, visitors_lessons, "run_of", shelf, *names)

@@ -27,8 +27,8 @@ async function prove() {
   const link = addressForOthers();
   history.replaceState(null, '', location.pathname + location.search);
   try {
-    const url = `/api/classes/${id}/${name}`;
-    await (role === 'lead' ? postJson(url, {token}) : enterWithLink(url, {token}, frame.i18n));
+    if (role === 'lead') await postJson(`/api/classes/${id}/lead`, {token});
+    else await enterWithLink(`/api/classes/${id}/seat`, {token}, frame.i18n);
     return {link, problem: ''};
   } catch (/** @type {any} */ error) {
     return {link, problem: error.code ? error.message : ''};
