@@ -73,8 +73,16 @@ def test_from_a_new_course_to_its_marks_on_another_laptop(open_page: OpenPage, s
     page.locator('[value="level:second-vote"]').check()
     press(page, "Write a question")
     page.keyboard.type("How many of five are a majority?")
+    page.get_by_role("textbox", name="Choice 1").fill("Two")
+    page.keyboard.press("Enter")
+    page.keyboard.type("Three\n")
+    expect(page.get_by_role("textbox", name="Choice 3")).to_be_focused()
     page.get_by_label("Students answer with").select_option("number")
     page.get_by_role("textbox", name="Right answer").fill("3")
+    page.evaluate("addEventListener('submit', () => (window.submitted = true))")
+    for field in ("Right answer", "Title"):
+        page.get_by_role("textbox", name=field).press("Enter")
+    assert not page.evaluate("window.submitted")
     press(page, "Set the assignment")
     expect(page.get_by_role("heading", name="Assignment 1")).to_be_focused()
 

@@ -1,4 +1,5 @@
-/** What holds for every text field of a page: the keys of an input method are no commands, and no text is cut in silence. */
+/** What holds for every text field of a page: the keys of an input method are no commands, no text is cut in silence,
+ * and Enter publishes nothing. */
 
 import {announce} from './announcer.js';
 
@@ -18,6 +19,12 @@ function hideComposingKey(e) {
   if (!fieldOf(e) || !(e.isComposing || e.keyCode === IME_KEY)) return;
   e.stopImmediatePropagation();
   if (e.key === 'Enter' && !e.isComposing) e.preventDefault(); // it would submit the form
+}
+
+/** A form with `data-publishes` is submitted by its button alone. @param {KeyboardEvent} e */
+function keepUnpublished(e) {
+  const isField = e.target instanceof Element && e.target.matches('[data-publishes] :is(input, select)');
+  if (e.key === 'Enter' && isField) e.preventDefault();
 }
 
 /** The text that a `paste`, `drop` or `beforeinput` is about to insert.
@@ -53,6 +60,7 @@ export function guardFields(i18n) {
   };
   let roomToCompose = Infinity;
   addEventListener('keydown', hideComposingKey, {capture: true});
+  addEventListener('keydown', keepUnpublished);
   addEventListener('paste', e => check(e, roomIn(fieldOf(e))));
   addEventListener('drop', e => check(e, roomIn(fieldOf(e))));
   addEventListener('beforeinput', e => e.inputType === 'insertText' && check(e, roomIn(fieldOf(e))));

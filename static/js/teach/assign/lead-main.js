@@ -122,7 +122,7 @@ export class LeadPage extends HomeworkPage {
       skill => practised.includes(skill.name) || skill.lessons.some(name => lessons.includes(name)),
     );
     const chosen = (skills.length ? skills : taught).map((/** @type {any} */ skill) => skill.name);
-    return html`<form class="a-form" @submit=${onSubmit(form => this.reportErrors(this.save(form)))}>
+    return html`<form class="a-form" data-publishes @submit=${onSubmit(form => this.reportErrors(this.save(form)))}>
       ${skillFields(this.allSkills, chosen, this.i18n)}${conventionFields(this.allSkills, this.results.conventions, this.i18n)}${this.challengesField()}${dueField(this.i18n, skills.length || due < Date.now() ? due : endOfDay(due))}
       ${this.about.hadClass ? html`<p class="a-note">${t('assignment.after-class')}</p>` : nothing}${notATest(this.i18n)}
       <div class="a-row"><button class="button primary" id="save">${t(skills.length ? 'class.save' : 'assign.create')}</button>

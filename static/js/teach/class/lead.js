@@ -431,7 +431,7 @@ export class LeadView {
       const question = {kind: this.kind, text: String(data.get('text') ?? ''), choices, messages};
       if (await (this.predicting?.askOwn(question) ?? this.desk.say('ask', question))) this.toggle('');
     };
-    return html`<section class="card k-card"><form class="k-form" aria-label=${t('class.ask')} @submit=${send}>
+    return html`<section class="card k-card"><form class="k-form" data-publishes aria-label=${t('class.ask')} @submit=${send}>
       <div class="k-kinds" role="radiogroup" aria-label=${t('class.ask')}>${KINDS.map(
         kind =>
           html`<label><input type="radio" name="kind" value=${kind} .checked=${kind === this.kind} @change=${() => {

@@ -159,7 +159,7 @@ export class AssignmentEditor {
       (entry, i) => this.entry(entry, i),
     );
     const isGradedByBrowser = entries.some(({task}) => task?.grader === 'browser');
-    return html`<form class="card tc-card" id="editor" @submit=${onSubmit(() => this.save(false))}><h2>${t(assignment ? 'teach.editor.change' : 'teach.assignment.new')}</h2>
+    return html`<form class="card tc-card" id="editor" data-publishes @submit=${onSubmit(() => this.save(false))}><h2>${t(assignment ? 'teach.editor.change' : 'teach.assignment.new')}</h2>
       ${assignment?.begun ? html`<p class="tc-notice">${t('teach.editor.begun', {count: assignment.begun})}</p>` : nothing}
       <div class="tc-row tc-fields"><label class="tc-field tc-grow">${t('teach.editor.title')}
           <input name="title" required maxlength="80" autocomplete="off" .value=${this.title} @input=${onValue(title => (this.title = title))}></label>

@@ -70,6 +70,13 @@ export function questionOf(draft) {
   return {...about, choices: filled.map(i => choices[i]), ...(truth < 0 ? {} : {truth: String(truth)})};
 }
 
+/** Enter goes to the next choice, of which the last is empty. @param {KeyboardEvent & {target: HTMLInputElement}} e */
+function nextOnEnter({key, target}) {
+  if (key !== 'Enter') return;
+  const fields = [...(target.closest('fieldset')?.querySelectorAll('input') ?? [])].filter(it => it.type === 'text');
+  fields[fields.indexOf(target) + 1]?.focus();
+}
+
 /** @param {Draft} draft is changed in place @param {string} group names its radio buttons
  * @param {import('../../core/i18n.js').I18n['t']} t @param {() => void} changed @param {boolean} isBegun by students */
 export function questionFields(draft, group, t, changed, isBegun) {
@@ -89,7 +96,7 @@ export function questionFields(draft, group, t, changed, isBegun) {
   const choice = (/** @type {number} */ i) =>
     html`<div class="tc-option">${radio(i, t('teach.question.is-right', {n: i + 1}))}
       <input aria-label=${t('teach.question.choice', {n: i + 1})} placeholder=${t('teach.question.choice', {n: i + 1})} maxlength=${MAX_CHARS.choice} ?required=${i < 2 || i === draft.right}
-        .value=${live(draft.choices[i] ?? '')} @input=${writing(value => (draft.choices[i] = value))}></div>${rewording(i)}`;
+        .value=${live(draft.choices[i] ?? '')} @input=${writing(value => (draft.choices[i] = value))} @keydown=${nextOnEnter}></div>${rewording(i)}`;
   // There is always one empty field for a further choice.
   const count = Math.min(MAX_CHOICES, Math.max(2, draft.choices.findLastIndex(Boolean) + 2));
   const choices =

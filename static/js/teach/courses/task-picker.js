@@ -84,14 +84,13 @@ export class TaskPicker {
     const topics = this.topics.filter(name => found.some(task => task.topic === name));
     const chip = (/** @type {string} */ kind) =>
       html`<button type="button" class="chip" aria-pressed=${String(kind === this.kind)} @click=${() => this.set({kind})}>${t(`teach.kinds.${kind || 'all'}`)}</button>`;
-    const stayInForm = (/** @type {KeyboardEvent} */ e) => e.key === 'Enter' && e.preventDefault();
     const topic = (/** @type {string} */ name) =>
       this.topic(
         name,
         found.filter(task => task.topic === name),
       );
     return html`<input type="search" .value=${this.search} aria-label=${t('teach.picker.search')} placeholder=${t('teach.picker.search')}
-        @input=${onValue(search => this.searchFor(search))} @keydown=${stayInForm}>
+        @input=${onValue(search => this.searchFor(search))}>
       <div class="tc-row tc-chips" role="group" aria-label=${t('teach.picker.kinds')}>${['', ...KINDS].map(chip)}</div>
       ${this.kind ? html`<p class="tc-note">${t(`teach.kinds.${this.kind}.text`)}</p>` : nothing}
       <p class=${found.length ? 'hidden' : 'tc-note'} data-announce>${this.isNarrowed ? t('teach.picker.found', {count: found.length}) : ''}</p>
