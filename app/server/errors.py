@@ -51,6 +51,7 @@ STATUS = {
     "class-name-taken": 409,
     "course-number-taken": 409,
     "other-student": 409,
+    "student-changed": 409,
     "other-teacher": 409,
     "class-lead": 403,
     "lesson-in-class": 403,

@@ -101,6 +101,26 @@ def test_a_student_joins_by_code_answers_and_is_led_back_from_the_front_page(
     expect(page.get_by_role("link", name="Distributed systems 1 task to do")).to_be_in_viewport()
 
 
+def test_an_answer_on_a_shared_phone_waits_for_its_own_student(course: Term, device: Device) -> None:
+    course.assign({"question": QUESTION})
+    ada, bo = (course.student(it).browser.post(f"{course.path}/me/link", 200)["url"] for it in (ADA, "Bo"))
+    first = device(ada)
+    start(first, QUESTION["text"])
+    first.get_by_label("Three").check()
+
+    def switch_to(link: str, name: str) -> None:
+        tab = first.context.new_page()
+        tab.goto(link)
+        tab.locator("dialog [value=switch]").click()
+        expect(tab.locator(".s-you")).to_contain_text(name)
+
+    switch_to(bo, "Bo")
+    first.get_by_role("button", name="Answer").click()
+    expect(first.locator("#problem")).to_contain_text("now signed in as Bo")
+    switch_to(ada, ADA)
+    assert (score(course), course.rows()["Bo"]["score"]) == (1, 0)
+
+
 @pytest.mark.slow
 def test_a_first_visit_asks_for_no_course(device: Device) -> None:
     page = device("/")

@@ -4,12 +4,14 @@ import assert from 'node:assert/strict';
 import {beforeEach, test} from 'node:test';
 
 Object.assign(globalThis, {location: {search: '?course=c&assignment=a'}, document: {documentElement: {lang: 'en'}}});
+const {owner} = await import('../../static/js/core/api.js');
 const {progress} = await import('../../static/js/learn/progress/store.js');
 const {dropWaiting, sendWaiting, waitingFor} = await import('../../static/js/learn/progress/handing.js');
 
 let mine, sent, outcomes;
 beforeEach(() => {
   dropWaiting('c');
+  owner.student = '';
   progress.forget();
   mine = {assignments: [{id: 'a', tasks: [{id: 'level:x', complete: false}]}]};
   [sent, outcomes] = [[], []];
@@ -46,6 +48,34 @@ test('a refusal is reported, and not sent again', async () => {
   await send(() => Response.json({code: 'assign-closed', message: 'Too late.'}, {status: 409}));
   await send(counted);
   assert.deepEqual(outcomes, [{task: 'level:x', refusal: 'Too late.'}]);
+});
+
+test('the attempts of two students of one browser each wait for their own student', async () => {
+  const signIn = id => {
+    owner.student = id;
+    mine.you = {id};
+  };
+  const stored = [];
+  globalThis.fetch = async (_, {headers, body}) => {
+    const student = headers['Quorumscope-Student'];
+    if (student !== mine.you.id) return Response.json({code: 'student-changed'}, {status: 409});
+    stored.push([student, ...JSON.parse(body).submission.moves]);
+    return counted();
+  };
+  for (const id of ['ada', 'bo']) {
+    signIn(id);
+    win([id]);
+  }
+  assert.equal(waitingFor('c').length, 1);
+  await sendWaiting('c', {you: null, assignments: []}, () => {});
+  for (const id of ['bo', 'ada']) {
+    signIn(id);
+    await sendWaiting('c', mine, () => {});
+  }
+  assert.deepEqual(stored, [
+    ['bo', 'bo'],
+    ['ada', 'ada'],
+  ]);
 });
 
 test('what is not assigned, or was won with the solution, is not sent', async () => {

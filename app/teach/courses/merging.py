@@ -23,6 +23,11 @@ def note_merge(db: Database, course: str, merged: str, target: str) -> None:
     )  # fmt: skip
 
 
+async def was_merged(db: Database, course: str, merged: str, into: str) -> bool:
+    query = "SELECT 1 FROM course_merge WHERE course = ? AND student = ? AND merged = ?"
+    return bool(await db.read(query, course, into, merged))
+
+
 async def former_rows(db: Database, place: Place) -> tuple[Seat, ...]:
     """Return both rows of each of the student's merges, with their attempts at the task."""
     query = "SELECT merged, target FROM course_merge WHERE course = ? AND student = ? ORDER BY number"

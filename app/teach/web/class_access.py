@@ -68,8 +68,21 @@ def private_json(data: object) -> Response:
     return Response(msgspec.json.encode(data), 200, {"Cache-Control": "no-store"}, "application/json")
 
 
-def require_student(request: Request, session: AClass, classes: SomeClasses) -> str:
-    student = classes.student_of(session, request.cookies)
+def check_named_seat(session: Session, student: str, named: str | None) -> None:
+    """Refuse a page that names another seat than the cookie does: the browser has changed hands since."""
+    people = session.state.people
+    if student and named and not (named in people and (people[named].merged_into or named) == student):
+        raise Refused("student-changed", name=people[student].name)
+
+
+def known_seat(request: Request, session: Session) -> str:
+    student = the_classes(request).student_of(session, request.cookies)
+    check_named_seat(session, student, request.headers.get("Quorumscope-Seat"))
+    return student
+
+
+def require_student(request: Request, session: AClass) -> str:
+    student = known_seat(request, session)
     if not student:
         raise Refused("class-seat")
     return student

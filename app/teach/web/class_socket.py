@@ -19,6 +19,7 @@ from app.teach.classes.registry import Classes
 from app.teach.classes.session import Session
 from app.teach.courses.rights import check_role
 from app.teach.lecture.conductor import Conductor
+from app.teach.web.class_access import check_named_seat
 from app.teach.web.class_scores import record_final_scores
 from app.texts import Lang
 from app.visitors import from_this_machine
@@ -28,6 +29,7 @@ class Hello(msgspec.Struct, tag="hello", forbid_unknown_fields=True):
     version: int
     role: Literal["lead", "student", "projector"]
     lang: wire.Name | None = None
+    seat: wire.Name | None = None
 
 
 class Say(msgspec.Struct, tag="say", forbid_unknown_fields=True):
@@ -117,23 +119,24 @@ class ClassSocket(Socket[Hello]):
         )  # fmt: skip
         await conductor.lecture()
         session = self._classes.get(id)  # it may have been deleted meanwhile
-        seat = self._seat(session, hello.role, role, socket)
+        seat = self._seat(session, hello, role, socket)
         self._classes.check_connections(session)
         viewer = session.enter(seat, lang, say)
         if socket.client is not None and seat != PROJECTOR:
             session.addresses.add(socket.client.host)
         return ClassVisit(session, viewer, role, conductor)
 
-    def _seat(self, session: Session, wanted: str, role: Role, socket: WebSocket) -> str:
+    def _seat(self, session: Session, hello: Hello, role: Role, socket: WebSocket) -> str:
         """Return the seat of whoever connects. To lead a class takes its private link, to take part a seat;
         its name is enough for a projector."""
-        if wanted == PROJECTOR:
+        if hello.role == PROJECTOR:
             return PROJECTOR
-        if wanted == LEAD:
+        if hello.role == LEAD:
             if not role:
                 raise Refused("class-lead")
             return LEAD
         seat = self._classes.student_of(session, socket.cookies)
         if not seat:
             raise Refused("class-seat")
+        check_named_seat(session, seat, hello.seat)
         return seat

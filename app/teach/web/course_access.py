@@ -19,6 +19,7 @@ from app.teach.classes.registry import (
 from app.teach.classes.session import wall_milliseconds
 from app.teach.courses.assignments import Assignment, find_assignment
 from app.teach.courses.course import Course, find_course
+from app.teach.courses.merging import was_merged
 from app.teach.courses.seats import classes_of
 from app.teach.courses.students import Student, student_with
 from app.teach.courses.teachers import OWN_PLAN, Teacher, has_plan, teacher_with
@@ -154,7 +155,18 @@ AnAssignment = Annotated[Assignment, Depends(the_assignment)]
 
 async def known_student(request: Request, course: Course) -> tuple[Student | None, str]:
     """Return the student of this browser, and the token that proves it. That may be the token of a seat in a
-    class that was added to the course later."""
+    class that was added to the course later. Raises Refused if the request names another student, as a page
+    does that was opened before the browser changed hands."""
+    student, token = await _student_by_cookies(request, course)
+    named = request.headers.get("Quorumscope-Student")
+    if not student or not named or named == student.id:
+        return student, token
+    if not await was_merged(the_database(request), course.id, named, student.id):
+        raise Refused("student-changed", name=student.name)
+    return student, token
+
+
+async def _student_by_cookies(request: Request, course: Course) -> tuple[Student | None, str]:
     db, token = the_database(request), request.cookies.get(student_cookie(course.id), "")
     if student := await student_with(db, course.id, token):
         return student, token

@@ -21,7 +21,7 @@ from app.teach.classes.homework.rules import assigned_skill, check_may_practise
 from app.teach.classes.session import Session, wall_milliseconds
 from app.teach.courses.rights import check_role
 from app.teach.web import class_plan
-from app.teach.web.class_access import AClass, AStudent, SomeClasses, private_json, the_classes
+from app.teach.web.class_access import AClass, AStudent, known_seat, private_json, the_classes
 from app.teach.web.class_scores import record_score
 from app.web.dependencies import Strict, json_bytes
 
@@ -93,9 +93,9 @@ def _secret(session: Session) -> int:
 
 
 @router.get("")
-async def homework(session: AClass, classes: SomeClasses, shelf: AShelf, request: Request) -> Response:
+async def homework(session: AClass, shelf: AShelf, request: Request) -> Response:
     """Give the skills, the challenges and the deadline, and a student's own progress as `you`."""
-    state, student = session.state, classes.student_of(session, request.cookies)
+    state, student = session.state, known_seat(request, session)
     you = view_of_student(state, state.people[student]) if student else None
     challenges = []
     # Before the end, students learn of a step when the class comes to it.

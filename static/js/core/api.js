@@ -7,6 +7,21 @@ import {Unreadable} from './unreadable.js';
 /** With these, a proxy answers for a server that is down. */
 const GATEWAY_STATUSES = [502, 503, 504];
 
+/** The ids of the student of a course, and of the seat in a class, for whom this page was loaded. Another tab can change
+ * the cookies, so requests name them, and the server refuses those that would count for somebody else. */
+export const owner = {student: '', seat: ''};
+
+export const ownerHeaders = ({student, seat} = owner) => ({
+  ...(student && {'Quorumscope-Student': student}),
+  ...(seat && {'Quorumscope-Seat': seat}),
+});
+
+/** For a page that does a class's challenge at home. @param {string} id of the class */
+export async function findOwnSeat(id) {
+  const homework = await fetchJson(`/api/classes/${encodeURIComponent(id)}/homework`).catch(() => null);
+  owner.seat ||= homework?.you?.id ?? '';
+}
+
 /** A request that the server refused, with its sentence in the page's language. An answer from elsewhere, such as a proxy's
  * error page, has no `code`. */
 export class Problem extends Error {
@@ -23,7 +38,7 @@ export class Problem extends Error {
 export async function fetchJson(url, init, more = {}) {
   // The answer is in the page's language. The browser's own say which code page a file may have.
   const languages = [document.documentElement.lang, ...navigator.languages].join();
-  const headers = {'Content-Type': 'application/json', 'Accept-Language': languages, ...more};
+  const headers = {'Content-Type': 'application/json', 'Accept-Language': languages, ...ownerHeaders(), ...more};
   return answered(await ask(BASE + url, {...init, headers}));
 }
 

@@ -5,7 +5,7 @@ import {BASE} from '../../core/base.js';
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {Refused} from '../../core/refused.js';
 import {isHere} from '../../core/server.js';
-import {fetchJson, journalOf, sentenceOf} from '../../core/api.js';
+import {findOwnSeat, fetchJson, journalOf, sentenceOf} from '../../core/api.js';
 import {judgeFrom} from '../../core/laws.js';
 import {pieces} from '../../core/linebreaks.js';
 import {plainText} from '../../core/reading.js';
@@ -29,6 +29,7 @@ export class Aside {
   constructor(ctx, lesson, step, challenge, group) {
     this.ctx = ctx;
     this.group = group;
+    if (group) findOwnSeat(group);
     this.lesson = lesson;
     this.step = lesson.steps.find(s => s.id === step) ?? lesson.steps[0];
     this.challenge = challenge ? this.step.challenge : null;

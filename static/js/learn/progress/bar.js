@@ -69,6 +69,7 @@ export class Bar {
       if (hasWork || !this.mine) this.mine = await fetchCourse(course); // the date or the tasks may have changed
       await sendWaiting(course, this.mine, outcome => this.outcomes.set(outcome.task, outcome));
       this.retryMs = 0;
+      this.refusal = '';
     } catch (error) {
       if (isRefusal(error)) this.refusal = error.message;
       else {
@@ -97,7 +98,10 @@ export class Bar {
     this.root.hidden = false;
     this.root.setAttribute('aria-label', this.i18n.t('progress.assignment'));
     this.root.classList.toggle('counted', isDone);
-    this.root.classList.toggle('failed', this.retryMs > 0 || [...this.outcomes.values()].some(it => !it.feedback));
+    this.root.classList.toggle(
+      'failed',
+      Boolean(this.refusal || this.retryMs) || [...this.outcomes.values()].some(it => !it.feedback),
+    );
     render(
       html`<a class="button small ${isDone ? 'primary' : ''}" href=${COURSE_ADDRESS}><span aria-hidden="true">←</span> ${this.i18n.t('progress.back')}</a>
         <p class="assigned-state">${this.state(tasks)}</p>${tasks.map(task => this.offer(task))}`,

@@ -1,6 +1,6 @@
 /** Sends a course the attempts that wait for it. */
 
-import {Problem, answered} from '../../core/api.js';
+import {Problem, answered, owner, ownerHeaders} from '../../core/api.js';
 import {BASE} from '../../core/base.js';
 import {outbox, putInOutbox} from './assigned.js';
 
@@ -24,12 +24,13 @@ const LONGEST_RETRY_MS = 60_000;
 const TOO_MANY_REQUESTS = 429;
 
 /** It does not go through core/server.js, which on the workbench asks the learner's own program.
- * @param {string} path below /api/courses @param {object} [body] @returns {Promise<any>} */
-async function askCourse(path, body) {
+ * @param {string} path below /api/courses @param {object} [body] @param {string} [student] for whom it asks
+ * @returns {Promise<any>} */
+async function askCourse(path, body, student = owner.student) {
   const headers = {'Content-Type': 'application/json', 'Accept-Language': document.documentElement.lang};
   const post = body && {method: 'POST', body: JSON.stringify(body)};
   const response = await fetch(`${BASE}/api/courses/${path}`, {
-    headers,
+    headers: {...headers, ...ownerHeaders({student, seat: ''})},
     signal: AbortSignal.timeout?.(TIMEOUT_MS),
     ...post,
   });
@@ -40,17 +41,30 @@ async function askCourse(path, body) {
 /** The server has said no, so asking again is of no use. @param {unknown} error @returns {error is Problem} */
 export const isRefusal = error => error instanceof Problem && Boolean(error.code);
 
-/** @param {string} course @returns {Promise<Course>} */
-export const fetchCourse = course => askCourse(`${course}/me`);
+/** The attempt can still count when its student is signed in again. @param {unknown} error */
+const isSignedOut = error => isRefusal(error) && ['student-changed', 'course-student'].includes(error.code);
+
+/** The first student that it finds is this page's from then on. @param {string} course */
+export async function fetchCourse(course) {
+  /** @type {Course} */ const mine = await askCourse(`${course}/me`);
+  owner.student ||= mine.you?.id ?? '';
+  return mine;
+}
 
 /** The oldest first, with their ids in the outbox. @param {string} course */
-export const waitingFor = course =>
+const allWaiting = course =>
   outbox
     .ids()
     .flatMap(id => [outbox.read(id)].flatMap(it => (it?.course === course ? [{id, ...it}] : [])))
     .sort((a, b) => a.at - b.at);
 
-/** For when this browser becomes another student, or none. @param {string} course */
+/** @param {{student?: string}} attempt */
+const isOwn = ({student}) => !student || student === owner.student;
+
+/** Without those of this browser's other students. @param {string} course */
+export const waitingFor = course => allWaiting(course).filter(isOwn);
+
+/** Those of this browser's other students stay. @param {string} course */
 export function dropWaiting(course) {
   for (const {id} of waitingFor(course)) outbox.remove(id);
 }
@@ -70,7 +84,7 @@ export async function handInAndWait(attempt, stillWaits) {
       outbox.remove(id);
       return answer;
     } catch (error) {
-      if (isRefusal(error)) outbox.remove(id);
+      if (isRefusal(error) && !isSignedOut(error)) outbox.remove(id);
       if (isRefusal(error) || !stillWaits()) throw error;
       await new Promise(resolve => {
         setTimeout(resolve, waitMs);
@@ -81,18 +95,22 @@ export async function handInAndWait(attempt, stillWaits) {
 }
 
 /** Empties the course's outbox, and updates the tasks in `mine`. It throws if the server cannot be reached, and what was
- * not sent then stays. The server counts an attempt once, however often it arrives.
+ * not sent then stays. The server counts an attempt once, however often it arrives. It also judges those that name another
+ * student, because the teacher may have merged the two.
  * @param {string} course @param {Course} mine @param {(outcome: Outcome) => void} report */
 export async function sendWaiting(course, mine, report) {
-  for (const {id, assignment, task, submission} of waitingFor(course)) {
+  for (const {id, student, assignment, task, submission} of allWaiting(course)) {
     const known = mine.assignments?.find(it => it.id === assignment)?.tasks.find(it => it.id === task);
+    if (student && !(mine.you && (isOwn({student}) || (known && submission)))) continue;
     if (known && submission)
       try {
-        const answer = await askCourse(`${course}/assignments/${assignment}/attempts`, {task, submission});
+        const path = `${course}/assignments/${assignment}/attempts`;
+        const answer = await askCourse(path, {task, submission}, student || owner.student);
         Object.assign(known, answer.task);
         report({task, feedback: answer.feedback});
       } catch (error) {
         if (!isRefusal(error)) throw error;
+        if (isSignedOut(error)) continue;
         report({task, refusal: error.message});
       }
     else if (known) report({task, shown: true});

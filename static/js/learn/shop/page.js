@@ -1,6 +1,7 @@
 /** The shell around the game (game.js): it carries out the effects, plays the beats, and draws the page. */
 
 import {render} from '../../../vendor/lit-html/lit-html.js';
+import {findOwnSeat} from '../../core/api.js';
 import {BASE, PROGRAM, addressForOthers, entitle} from '../../core/base.js';
 import {button, icon, set} from '../../core/dom.js';
 import {BEAT_KEYS, isShortcut, keyOf} from '../../core/keys.js';
@@ -77,6 +78,7 @@ export class ShopPage {
   }
 
   start() {
+    if (this.group && !PROGRAM) findOwnSeat(this.group);
     this.part('task').replaceChildren();
     ignoreSecondPress(this.part('buttons'));
     addEventListener('keydown', e => this.onKey(e));

@@ -1,6 +1,7 @@
 /** A student's homework: one question at a time, which the server grades, until each skill is complete. */
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
+import {owner} from '../../core/api.js';
 import {BASE} from '../../core/base.js';
 import {deadlineText} from '../../core/dates.js';
 import {HomeworkPage, startHomeworkPage} from './page.js';
@@ -38,6 +39,7 @@ export class StudentPage extends HomeworkPage {
 
   async load() {
     this.homework = await this.get('homework');
+    owner.seat = this.homework?.you?.id ?? '';
     await this.questions.ask(this.nextSkill());
   }
 

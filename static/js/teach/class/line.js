@@ -1,5 +1,6 @@
 /** The class's own connection, beside the room's: the same care for lost lines, another hello. */
 
+import {owner} from '../../core/api.js';
 import {BASE} from '../../core/base.js';
 import {Connection} from '../../core/connection.js';
 import {ClassModel} from './model.js';
@@ -22,12 +23,14 @@ export class ClassLine extends Connection {
 
   /** @param {{send: (text: string) => void}} socket */
   hello(socket) {
-    socket.send(JSON.stringify({type: 'hello', version: 1, role: this.role, lang: this.lang()}));
+    const seat = owner.seat || undefined;
+    socket.send(JSON.stringify({type: 'hello', version: 1, role: this.role, lang: this.lang(), seat}));
   }
 
   /** The line is open once it has heard the class as it stands. @param {Parameters<Connection['receive']>[0]} message */
   receive(message) {
     super.receive(message);
+    if (this.role === 'student') owner.seat ||= this.model.you?.id ?? '';
     if (message.type === 'class' && this.state !== 'open') {
       this.attempts = 0;
       this.become('open');

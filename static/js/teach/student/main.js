@@ -1,7 +1,7 @@
 /** A student's page of a course. The address's fragment says what it shows: the overview, a task, or a past class. */
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
-import {postJson} from '../../core/api.js';
+import {owner, postJson} from '../../core/api.js';
 import {entitle} from '../../core/base.js';
 import {inBrowser} from '../../core/keeping.js';
 import {dropWaiting, sendWaiting, waitingFor} from '../../learn/progress/handing.js';
@@ -34,7 +34,8 @@ export class CoursePage extends HomeworkPage {
     poll(() => this.refresh(), REFRESH_MS);
     try {
       if (waitingFor(this.id).length) await this.load(); // as the student who did that work, before a link names another
-      if (await this.prove('student', 'enter')) dropWaiting(this.id);
+      owner.student = '';
+      if (await this.prove('student', 'enter')) dropWaiting(this.id); // what names no student
     } finally {
       await this.load();
       await this.arrive();
@@ -44,6 +45,7 @@ export class CoursePage extends HomeworkPage {
   /** Work that was done without a network is handed in first. */
   async load() {
     /** @type {Course} */ const course = await this.get('me');
+    owner.student = course.you?.id ?? '';
     const hasWork = waitingFor(this.id).length > 0;
     const report = (/** @type {{refusal?: string}} */ {refusal}) =>
       refusal && complain(this.i18n.t('progress.refused', {reason: refusal}));
