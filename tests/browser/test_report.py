@@ -83,7 +83,7 @@ def test_a_story_is_reported_without_its_room(open_page: OpenPage, served: Serve
 def test_a_round_is_reported_at_its_sentence(open_page: OpenPage, served: Served) -> None:
     moves = served.http.get("/api/lessons/shop-split/steps/twice/play").json()["round"]["solution"]
     no_seat = """const real = fetch;
-        window.fetch = async (url, init) => /classes.SECRET/.test(url) ? Response.json({}) : real(url, init)"""
+        window.fetch = async (url, init) => /SECRET.home/.test(url) ? Response.json({}) : real(url, init)"""
     address = f"/lessons/shop-split?moves={','.join(moves)}&class=SECRET"
     page = open_page(address, PHONE, ready=False, script=no_seat)
     page.wait_for_selector(".sp-card")
