@@ -185,7 +185,7 @@ class Room:
     # -- time ------------------------------------------------------------------------------------
 
     def tick(self, wall_seconds: float, show: bool = True) -> None:
-        """Advance the room by so much wall time. With `show`, everybody is shown what has happened.
+        """Advance the room by the elapsed wall time. With `show`, everybody is shown what has happened.
         Behind a closed gate, time goes on only for external clients."""
         if self.gate.is_closed:
             self.clock.tick_for_clients(wall_seconds)

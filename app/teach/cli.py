@@ -47,7 +47,7 @@ def add_tidy(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
 
 def _run(given: argparse.Namespace) -> int:
     if given.days < MIN_DAYS:
-        return complain(f"--days is at least {MIN_DAYS}: homework can be due so long after a course.", 2)
+        return complain(f"Give at least {MIN_DAYS} days: homework can be due that long after a course.", 2)
     try:
         asyncio.run(_tidy(load_settings(), given))
     except CannotKeep as error:
