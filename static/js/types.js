@@ -180,6 +180,7 @@
  * @property {string} [group]
  * @property {(ctx: Ctx, target?: any) => true|string} enabled true, or the key of the reason why not
  * @property {(ctx: Ctx, target?: any) => any} run
+ * @property {(ctx: Ctx, target?: any) => string} [foresee] the command that the picture shows while the press waits for its turn
  */
 
 /** Nothing chosen is '' or 0.
@@ -419,7 +420,7 @@
 /** @typedef {import('./lenses/shared/conclusions/survival.js').Survival|import('./lenses/atomic-commit/answer.js').Outcome} Answer */
 /** All that is true now, the most urgent first; null where there is nothing to say. @typedef {Told|null|(Told|null)[]} Situations */
 /** Those for each situation, and what the service is asked for. Outside lessons and classes, `whatIf` comes last in `calm`.
- * @typedef {Record<'calm'|'crashed'|'cut'|'paused'|'lying', Invitation[]> & {ask: Invitation, oldLeader?: Invitation, whatIf?: Invitation, slowed?: Invitation[], inLesson?: Invitation[], small?: Invitation[], takeTurns?: boolean, areInterchangeable?: boolean}} Invitations */
+ * @typedef {Record<'calm'|'crashed'|'cut'|'paused'|'lying', Invitation[]> & {ask: Invitation, oldLeader?: Invitation, whatIf?: Invitation, slowed?: Invitation[], inLesson?: Invitation[], small?: Invitation[], areInterchangeable?: boolean}} Invitations */
 
 /** What a lens's file exports as its default. @typedef {(base: Lens) => Lens} MakeLens */
 

@@ -20,7 +20,7 @@ function room(events, more = {}) {
   };
   const t = (key, {node}) => `${node} ${key.split('.').at(-1)}`;
   const i18n = {t, parts: (key, params) => [{text: t(key, params)}], ruleKey: (_, name) => name, lang: () => 'en'};
-  const playhead = {now: 0, wall: () => playhead.now, services: [], shown: {}};
+  const playhead = {now: 0, wall: () => playhead.now, services: [], pending: [], shown: {}};
   const lenses = {of: () => ({weight: name => (name === 'wins' ? 4 : 1)})};
   const ctx = {store, i18n, playhead, lenses, story: {}, showing: {names: ['raft']}, ...more};
   const said = [];
@@ -58,10 +58,10 @@ test('an election is a turn of the story only after a fault', () => {
 test('one’s own crash is a result, and is said once for all services of the machine', () => {
   const {heard, playhead, commentary} = room({b1: [command(2, 'crash n1'), fault(3, 'n1'), fault(4, 'n1')]});
   heard(1);
-  playhead.telling = 'crash n1';
+  playhead.pending = ['crash n1'];
   assert.equal(heard(4), '');
   commentary.tellCommand(4);
-  playhead.telling = '';
+  playhead.pending = [];
   assert.equal(heard(4), 'result: n1 crash');
 });
 

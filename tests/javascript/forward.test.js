@@ -36,7 +36,7 @@ test('after Back a touch makes a mark, but nothing is being arranged until Pause
     state: {name: 'waiting', isBack: true},
   };
   const modeWith = more =>
-    modeOf(factsOf({playhead: {player, roomPlayer: player, playing: true, ...more}, layers: {isFolded: true}}, true));
+    modeOf(factsOf({playhead: {pending: [], player, roomPlayer: player, playing: true, ...more}, layers: {isFolded: true}}, true));
   assert.equal(modeWith({}), 'stepping');
   assert.equal(modeWith({roomPlayer: null, playing: false}), 'stepping'); // the replay of an earlier action
   assert.equal(modeWith({arrangement: []}), 'arranging');

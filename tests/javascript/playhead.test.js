@@ -134,7 +134,7 @@ test('the picture cuts to what a hand does, and shows whom it is for before the 
   playhead.setPaced(true);
   const connection = {
     async command(text) {
-      assert.equal(playhead.telling, text);
+      assert.deepEqual([playhead.pending, playhead.activity.name], [[text], 'waiting']);
       store.receive({
         type: 'events',
         branch: 'b1',
@@ -146,10 +146,10 @@ test('the picture cuts to what a hand does, and shows whom it is for before the 
   };
   await command({playhead, store, connection}, 'crash n1');
   run(16);
-  assert.deepEqual([shown().seq, shown().time, playhead.telling], [8, 90000, '']);
+  assert.deepEqual([shown().seq, shown().time, playhead.pending], [8, 90000, []]);
   connection.command = () => Promise.reject(new Error('refused'));
   await assert.rejects(command({playhead, store, connection}, 'crash n2'));
-  assert.equal(playhead.telling, '');
+  assert.deepEqual([playhead.pending, playhead.activity.name], [[], 'following']);
 });
 
 test("at the head the driver's step asks the server", async () => {

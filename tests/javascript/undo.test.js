@@ -7,6 +7,7 @@ import test from 'node:test';
 import '../judge/page.js';
 import {fatesOf, loggedActions} from '../../static/js/room/actions/action-log.js';
 import {command} from '../../static/js/room/actions/common.js';
+import {Activity} from '../../static/js/core/activity.js';
 import {Hands} from '../../static/js/room/hands/hands.js';
 import {mayTakeBack} from '../../static/js/room/hands/undo.js';
 
@@ -34,6 +35,7 @@ function page({hasSessions = false} = {}) {
     showing: {names: ['raft'], picture: ''},
     selection: {set() {}},
   };
+  Object.assign(ctx.playhead, {pending: [], activity: new Activity(ctx.playhead)});
   const hands = new Hands(ctx);
   const actAt = seq => {
     ctx.playhead.meant = {live: false, branch: store.branch, seq, time: seq};
@@ -44,7 +46,8 @@ function page({hasSessions = false} = {}) {
 
 test('each Undo takes back one more action', async () => {
   const {hands, sent, log} = page();
-  await Promise.all([hands.undo(), hands.undo()]);
+  await hands.undo();
+  await hands.undo();
   assert.deepEqual([sent.map(({action}) => action), log()], [['a30', 'a20'], [10]]);
 });
 

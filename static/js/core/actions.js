@@ -46,8 +46,20 @@ export class Actions {
     return this.get(id)?.enabled(this.ctx, target) ?? 'actions.why.unknown';
   }
 
-  /** @param {string} id @param {any} [target] */
-  async run(id, target) {
+  /** A press that is about the run takes its turn (activity.js). @param {string} id @param {any} [target] */
+  run(id, target) {
+    const [action, activity] = [this.get(id), this.ctx.playhead?.activity];
+    if (!action || action.group === 'page' || !activity?.isBusy) return this.runNow(id, target);
+    const foreseen = action.foresee?.(this.ctx, target);
+    const settle = foreseen ? this.ctx.playhead.addPending(foreseen) : () => {};
+    return activity.inTurn(() => {
+      settle();
+      return this.runNow(id, target);
+    });
+  }
+
+  /** For a step of a press that has its turn. @param {string} id @param {any} [target] */
+  async runNow(id, target) {
     const action = this.get(id);
     if (!action || this.isLocked(action)) return;
     const may = action.enabled(this.ctx, target);

@@ -33,7 +33,7 @@ const lastVerb = (commands, id) =>
  * picture takes it for done. @param {Pick<Ctx, 'playhead'>} ctx @param {string} id */
 export function pendingVerb({playhead}, id) {
   const marked = lastVerb(markedCommands(playhead), id);
-  if (marked) return playhead.telling ? marked : `plan-${marked}`;
+  if (marked) return playhead.pending.length ? marked : `plan-${marked}`;
   return lastVerb(playhead?.pending ?? [], id);
 }
 
@@ -60,7 +60,7 @@ export const plannedNetwork = ({playhead}, network) => commandsOf(playhead).redu
 
 /** The network to draw. A cut stays in the picture while its repair is only marked. @param {Ctx} ctx @param {NetworkState} network */
 export function pendingNetwork({playhead, direction}, network) {
-  const isDrawn = (/** @type {string} */ text) => Boolean(playhead.telling) || !/^(heal|mend)\b/.test(text);
+  const isDrawn = (/** @type {string} */ text) => playhead.pending.length > 0 || !/^(heal|mend)\b/.test(text);
   return [...commandsOf(playhead), ...(direction?.planned ?? [])].filter(isDrawn).reduce(networkAfter, network);
 }
 

@@ -4,6 +4,7 @@
  * A player keeps its own position, and some views have timers of their own for reading times and effects.
  */
 
+import {Activity} from './activity.js';
 import {LAG, LiveClock} from './clock.js';
 import {FrameRequests, glideMs, timeInGlide, untilNextFrame} from './frame-timing.js';
 import {wantsNoMotion} from './motion.js';
@@ -63,8 +64,7 @@ export class Playhead {
     this.isRead = false;
     /** The commands that the server has not answered yet. The picture shows whom they are for. @type {string[]} */
     this.pending = [];
-    /** How many stories are on their way that begin earlier than the room now stands. The picture waits for them. */
-    this.awaitedStories = 0;
+    this.activity = new Activity(this);
     /** This page's arrangement, until the room has confirmed it. @type {import('./wire.js').Mark[]|null} */
     this.draft = null;
     /** Set by a room's hands. @type {(marks: import('./wire.js').Mark[]) => boolean} */
@@ -246,11 +246,6 @@ export class Playhead {
     return this.directed?.until ?? Infinity;
   }
 
-  /** The latest pending command, or ''. */
-  get telling() {
-    return this.pending.at(-1) ?? '';
-  }
-
   /** @param {string} command @returns {() => void} to be called when the server has answered it */
   addPending(command) {
     this.pending.push(command);
@@ -265,7 +260,7 @@ export class Playhead {
    * @param {number} seq the event that it has become */
   cutTo(seq) {
     this.arriving = false;
-    if (this.following && !this.directed && !this.awaitedStories)
+    if (this.following && !this.directed && !this.activity.isWaiting)
       this.time = Math.max(this.time, this.store.event(seq)?.time ?? 0);
     this.changed({hand: true});
   }
@@ -378,6 +373,7 @@ export class Playhead {
     this.frames.isPending = false;
     const dt = this.idle ? 0 : Math.min(250, Math.max(0, wall - this.lastWall)); // time spent standing still does not count
     this.lastWall = wall;
+    this.activity.runQueue();
     const before = this.time;
     this.player?.tick();
     this.readPlayer();
@@ -405,7 +401,7 @@ export class Playhead {
       this.time = timeInGlide(this.glide, wall);
       if (this.time === this.glide.to) this.glide = null;
     } else if (this.following) {
-      if (this.awaitedStories) return;
+      if (this.activity.isWaiting) return;
       if (!this.clock.playing && this.time >= this.store.now) this.arriving = false;
       if (this.reduced() && !this.clock.playing) this.time = this.store.now;
       else this.moveWithRoom(wall, dt);

@@ -62,7 +62,7 @@ export class Commentary {
 
   /** @param {Shown} shown */
   draw(shown) {
-    if (!shown.view || this.ctx.playhead.telling) return; // the server's answer will say which events are one's own
+    if (!shown.view || this.ctx.playhead.pending.length) return; // the server's answer will say which events are one's own
     this.isDisturbed ||= hasFaults(shown.view);
     const isTold = this.tellBeats();
     const others = this.news(shown).filter(event => !this.own.delete(event) && this.isOnStage(event));
@@ -160,7 +160,8 @@ export class Commentary {
     const event = faults[0] ?? effects.find(({why}) => why.length) ?? effects[0];
     this.isDisturbed = true;
     for (const told of event ? [event, ...faults] : []) this.own.add(told);
-    this.awaitsOpening = hasStory && (isTimed || event?.kind === 'request' || Boolean(this.ctx.hands?.isRepeating));
+    this.awaitsOpening =
+      hasStory && (isTimed || event?.kind === 'request' || Boolean(this.ctx.hands?.repeatedQuestion));
     if (!this.awaitsOpening) this.tell(this.sentence(event ?? command), 'result');
   }
 

@@ -59,7 +59,7 @@ export class Voice {
     this.notice(shown, changed);
     const wantsEvents = this.stepped || Boolean(story?.events);
     if (!story?.events && (this.readMarks(shown) || this.tellStory(shown))) return;
-    if (playhead.telling) return; // no other sentence flashes up before the room has answered
+    if (playhead.activity.isWaiting) return; // no other sentence flashes up before the room has answered
     if (floor.speech.kind === 'beat') floor.topic = '';
     if (this.asides.tell(shown, !changed.hand && !isScripted && !story?.led) || this.welcome(shown)) return;
     const byEvent = wantsEvents || !lens.situation || isScripted;
@@ -81,13 +81,12 @@ export class Voice {
    * @param {import('../../core/playhead.js').Shown} shown @returns {boolean} whether a story has the floor */
   tellStory({view, seq, loading}) {
     const {ctx, floor, narrator} = this;
-    const {following, roomPlayer, telling} = ctx.playhead;
+    const {following, roomPlayer, activity} = ctx.playhead;
     const narration = narrator.narrationOf(ctx.lens.service);
     const parts = narration && view && !loading && partsOfNarration(ctx, narration, view);
     const isHeld = ctx.store.transport.story?.holds && (narration || !roomPlayer?.beat) && !narrator.lacksPlayer;
-    const isAskedFor = (telling || ctx.hands?.isRepeating) && floor.speech.kind === 'beat';
-    const isComing = isHeld || roomPlayer?.isPreparing || isAskedFor;
-    if (!parts && !(following && isComing)) return false;
+    if (following && activity.isWaiting) return true;
+    if (!parts && !(following && isHeld)) return false;
     floor.say({kind: 'beat', parts: parts || [], source: ''});
     floor.topic = narration && parts ? `${narration.from} ${narration.key} ${narration.event}` : '';
     floor.begin(ctx.playhead.wall(), 0);

@@ -53,8 +53,8 @@ function positionInStory(ctx, view, narration) {
 
 /** Whether the user has acted, but the story about that action has not begun. Until it begins, it is unknown which log entry
  * the story will highlight. @param {Ctx} ctx */
-const isStoryComing = ({playhead: {player, roomPlayer}}) =>
-  Boolean(roomPlayer?.isPreparing || (player?.beat && player.index === 0 && !player.isFinished));
+const isStoryComing = ({playhead: {player, activity}}) =>
+  Boolean(activity?.isWaiting || (player?.beat && player.index === 0 && !player.isFinished));
 
 /** @param {Ctx} ctx @param {View} view @returns {Position} */
 function positionOf(ctx, view) {

@@ -278,7 +278,7 @@ class Overlay {
   /** The quiet view has no bar of time. @param {Shown} shown */
   drawResume({playing}) {
     const words = this.ctx.i18n.t('stage.resume');
-    hide(this.resume, playing || !this.isQuiet || Boolean(this.ctx.playhead.telling || this.ctx.hands));
+    hide(this.resume, playing || !this.isQuiet || this.ctx.playhead.activity.isWaiting || Boolean(this.ctx.hands));
     replace(this.resume, words, () => [icon('play'), words]);
   }
 

@@ -97,7 +97,7 @@ export class Forward {
     const {playhead, hands, actions, i18n, turns} = this.ctx;
     const {player, roomPlayer} = playhead;
     const isAtEnd = !player?.beat || (player.isLast && player.hasMoved && !turns?.next);
-    const isComing = Boolean(playhead.telling || roomPlayer?.isPreparing);
+    const isComing = playhead.activity.isWaiting;
     const isLatest = player === roomPlayer ? !player?.state.isBack : player?.state.name === 'ended';
     const isOver = Boolean(player?.beat) && isAtEnd && isLatest && !isComing;
     const resume = (mayResume && hands?.resumeAction) || '';

@@ -98,10 +98,10 @@ export class RoomPlayer extends StagePlayer {
 
   /** A hidden page starts no story, except to keep a new cluster's first election for a viewer who is alone.
    * @param {boolean} isFrame whether a frame is being drawn */
-  observe(isFrame) {
+  observe(isFrame = false) {
     const {store, playhead, connection, story, narrator} = this.ctx;
     const isWatching = isFrame || (document.hidden && store.people.viewers === 1 && store.now < BEGINNING_US);
-    const isIdle = isWatching && this.session.name === 'following' && playhead.playing && !playhead.telling;
+    const isIdle = isWatching && this.session.name === 'following' && playhead.playing && !playhead.activity.presses;
     const wantsStories = playhead.mayDrive && playhead.paced && !story?.led && !narrator?.isGreeting;
     const [behind, playing] = [store.transport.story?.behind, store.transport.playing];
     const room = {
@@ -110,7 +110,7 @@ export class RoomPlayer extends StagePlayer {
       holder: this.holder,
       hasFuture: Boolean(store.future || behind),
       hasOutrun: Boolean(behind && playing), // a paused room cannot run on to the result, so the story waits as it is
-      isCommanding: Boolean(playhead.telling),
+      isCommanding: playhead.activity.presses > 0,
       isUnattended: this.reporter.isUnattended,
       mayStart: this.lookout.isDue(this.place) && isIdle && wantsStories,
     };
@@ -290,7 +290,7 @@ export class RoomPlayer extends StagePlayer {
     const isCutOff = connection.state !== 'open' || connection.isStalled;
     return (
       !store.transport.playing ||
-      Boolean(playhead.telling || playhead.draft) ||
+      Boolean(playhead.activity.presses || playhead.draft) ||
       isCutOff ||
       !(this.hasOwnStory || this.mirrored)
     );
@@ -359,7 +359,7 @@ export class RoomPlayer extends StagePlayer {
    * @param {string} service */
   narrationOf(service) {
     const isInDoubt = this.isPreparing && this.plan && !this.ctx.store.future;
-    if (isInDoubt || this.ctx.playhead.telling) return undefined;
+    if (isInDoubt || this.ctx.playhead.pending.length) return undefined;
     const narration = super.narrationOf(service);
     return this.lastSentence ? this.lastSentence.of(service, narration) : narration;
   }
@@ -374,7 +374,7 @@ export class RoomPlayer extends StagePlayer {
   /** Whether the beats of a story are on their way. */
   get isPreparing() {
     const {name, purpose} = this.session;
-    return (name === 'requesting' && purpose !== 'upcoming') || name === 'offline';
+    return name === 'requesting' && purpose !== 'upcoming';
   }
 
   /** The key of the sentence that says what the viewer is waiting for, or ''. */
@@ -401,7 +401,6 @@ export class RoomPlayer extends StagePlayer {
   /** Next, Back or the result. Another driver takes the story over by this, and a viewer goes back on this page alone.
    * @param {'next'|'back'|'skip'} type */
   async press(type) {
-    if (this.ctx.playhead.telling) return; // the command on its way ends this story
     const hasEnded = this.state.name === 'ended';
     this.isRereading ||= type === 'back';
     if (type === 'back' && hasEnded && this.plan) this.dispatch({type: 'lead-again'});
@@ -456,9 +455,9 @@ export class RoomPlayer extends StagePlayer {
     return this.request;
   }
 
-  /** Plays the story of this page's commands. @param {Commands} commands @param {At} [seen] the moment at which they were given
-   * @param {boolean} [hasWaited] whether this page has let the room run on until they were possible */
-  async playAction(commands, seen, hasWaited = false) {
+  /** Plays the story of this page's commands. @param {Commands} commands */
+  async playAction(commands) {
+    const {seen, hasWaited} = commands;
     const why = hasWaited ? 'beat.late.waited' : 'beat.late';
     if (seen && this.hasMissed(seen, commands)) this.ctx.actions.notice(this.ctx.i18n.t(why));
     if (!this.ctx.playhead.following) this.ctx.playhead.follow(); // a replay can stand at the present

@@ -14,8 +14,8 @@ const hasStory = ({playhead, hands}) => Boolean(playhead.player?.isOnThisTab || 
 /** Whether the story's progress bar is shown. While the next story is being prepared, the answer stays as it was, so that the
  * keyboard focus is not lost. @param {Ctx} ctx @param {boolean} wasShown */
 export function showsTrail(ctx, wasShown) {
-  const {player, roomPlayer, telling, following} = ctx.playhead;
-  const isComing = roomPlayer?.isPreparing || telling || (roomPlayer && roomPlayer.holder !== 'nobody');
+  const {player, roomPlayer, activity, following} = ctx.playhead;
+  const isComing = activity.isWaiting || (roomPlayer && roomPlayer.holder !== 'nobody');
   return !player?.beat && following && isComing ? wasShown : hasStory(ctx);
 }
 
@@ -36,13 +36,12 @@ export class RoomTrail {
   /** @returns {boolean} whether there is a story */
   draw() {
     const {ctx, root, forward} = this;
-    const {i18n, actions, showing, story, lens, playhead, hands} = ctx;
+    const {i18n, actions, showing, story, lens, playhead} = ctx;
     if (document.getElementById('controls')) {
       for (const el of [root, forward.root]) el.remove();
       return hasStory(ctx);
     }
     if (!root.parentNode) this.foot.append(root, forward.root);
-    if (hands?.isRepeating) return !root.hidden; // the button that was pressed keeps its place, and the focus
     const {player} = playhead;
     const isFirstSide = lens.service === (showing.told ?? showing.names)[0];
     hide(root, !isFirstSide || !showsTrail(ctx, !root.hidden));

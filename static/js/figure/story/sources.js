@@ -233,7 +233,7 @@ async function skipToSettled({ctx, openAction, session: own, place}, future) {
   const {seq: after, branch, now} = future;
   const until = Math.min(openAction?.origin.settled ?? 0, now);
   const isLeft = own.place !== place && openAction?.branch === branch;
-  if (!isLeft || until <= store.now || playhead.telling || !future.holdsIn(store)) return NOTHING;
+  if (!isLeft || until <= store.now || playhead.pending.length || !future.holdsIn(store)) return NOTHING;
   await connection.send({type: 'tell', steps: [], count: 0, after, seconds: 0, until, branch});
   return NOTHING;
 }

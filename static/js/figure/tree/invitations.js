@@ -142,5 +142,5 @@ export function invitationsOf(usual, modelAt, departed) {
     offer('heal', (_, now) => usual.cut[0].run(now)),
     offer('cut', (_, now) => (now.isCut ? NOT_NOW : cut.run(now))),
   ];
-  return {calm, inLesson, small, takeTurns: true, ask: calm[0], crashed: [], cut: [], paused: [], lying: []};
+  return {calm, inLesson, small, ask: calm[0], crashed: [], cut: [], paused: [], lying: []};
 }

@@ -45,7 +45,7 @@ export class Turns {
   /** To the next beat, or else to whatever happens next. */
   goOn() {
     const {player} = this;
-    if (this.pending || player.isPreparing) return undefined;
+    if (this.pending || this.ctx.playhead.activity.isWaiting) return undefined;
     bringStoryIntoView();
     if (this.isTelling && player.hasOwnStory) return player.press('next');
     return this.tellUpcoming();
@@ -63,7 +63,7 @@ export class Turns {
 
   /** Lets this much virtual time pass, up to the next event. @param {number} span in µs */
   pass(span) {
-    if (this.pending || this.player.isPreparing) return undefined;
+    if (this.pending || this.ctx.playhead.activity.isWaiting) return undefined;
     return this.tell(() => this.leapTo(this.ctx.store.now + span));
   }
 
@@ -133,7 +133,12 @@ export class Turns {
   /** Whether the player has a story of this page, or is about to get one. After a reload, that is the interrupted one. */
   get hasStory() {
     const {player} = this;
-    return player.isPreparing || player.holder === 'former' || (player.hasOwnStory && !player.isFinished);
+    return (
+      player.session.name === 'offline' ||
+      this.ctx.playhead.activity.isWaiting ||
+      player.holder === 'former' ||
+      (player.hasOwnStory && !player.isFinished)
+    );
   }
 
   /** Names the beat whose movement has ended, and to which the room has come. Otherwise it is ''. */

@@ -79,76 +79,53 @@ function isWhatIf(ctx, text) {
  * @param {boolean} [how.isUntimed] whether their moment does not matter
  * @param {import('../../core/wire.js').Sending & {commands?: number}} [how.after] the room skips to that moment for the last command, or
  *   for the last `commands` commands, and the story begins there */
-export async function experiment(ctx, texts, {hasWaited, isUntimed, after, button, ...story} = {}) {
-  const loading = claimPlayer(ctx);
+export function experiment(ctx, texts, {hasWaited, isUntimed, after, button, ...story} = {}) {
   const at = moment(ctx);
-  const seen = at || !ctx.playhead.mayDrive ? undefined : seenMoment(ctx);
-  const isAimed = !after && !ctx.playhead.telling; // else the commands follow others of this page, and cannot be late
+  const isAimed = !after && !isUntimed && !ctx.playhead.pending.length; // commands that follow others cannot be late
+  const seen = isAimed && !at && ctx.playhead.mayDrive ? seenMoment(ctx) : undefined;
   const {commands = 1, ...sending} = after ?? {};
   const [before, [text, ...also]] = [texts.slice(0, -commands), texts.slice(-commands)];
   /** @type {CommandOptions} */ const more = {action: newAction(ctx, [], button)};
   if (before.length) more.before = before;
   if (also.length) more.also = also;
   if (after) more.after = /** @type {typeof after} */ (sending);
-  const release = holdPicture(ctx, Boolean(after && loading));
-  const sent = send(ctx, text, {...more, ...(loading && {hold: true, ahead: horizonOf(ctx)})}, at);
-  sent.catch(release);
-  const done = await sent;
-  const setup = after && done.before;
-  /** @type {[number, number]} */ const events = [
-    (setup ? done.first : (done.before?.[0] ?? done.first)) ?? 1,
-    done.seq,
-  ];
-  const aim = isAimed && !isUntimed ? seen : undefined;
-  tell(ctx, loading, {...done, ...story, events, setup}, aim, hasWaited)?.finally(release);
-  return done;
-}
-
-/** The room skips to a timed fault, but its story begins with the request. A picture that followed the room would show the fault
- * first. @param {Ctx} ctx @param {boolean} isNeeded @returns {() => void} lets it go on */
-function holdPicture({playhead}, isNeeded) {
-  if (!isNeeded) return () => {};
-  playhead.awaitedStories++;
-  return () => {
-    playhead.awaitedStories--;
-    playhead.changed({time: true});
-  };
+  if (!tellsStories(ctx)) return send(ctx, text, more, at);
+  return withStory(ctx, text, more, at, done => {
+    const setup = after && done.before;
+    const first = (setup ? done.first : (done.before?.[0] ?? done.first)) ?? 1;
+    return {...story, events: [first, done.seq], setup, seen, hasWaited};
+  });
 }
 
 /** Gives an arrangement's commands as one action, at exactly the moment on screen.
  * @param {Ctx} ctx @param {Mark[]} marks @param {Pick<Commands, 'interrupts'|'isArranged'>} story */
-export async function giveArrangement(ctx, marks, story) {
+export function giveArrangement(ctx, marks, story) {
   const {store, playhead} = ctx;
-  const loading = claimPlayer(ctx);
   const isBehindRoom = playhead.directed && (playhead.time < store.now || playhead.directed.seq < store.head);
   const at = moment(ctx) ?? (isBehindRoom ? seenMoment(ctx) : undefined);
   const [text, ...also] = marks.flatMap(mark => mark.commands);
-  const done = await send(ctx, text, {also, action: newAction(ctx, marks), hold: true, ahead: horizonOf(ctx)}, at);
-  const {first = 1} = done;
-  tell(ctx, loading, {...done, ...story, events: [first, done.seq]});
-  return done;
-}
-
-/** The player that will tell this page's next commands, or null where they have no story. @param {Ctx} ctx */
-function claimPlayer(ctx) {
-  if (!tellsStories(ctx)) return null;
-  session('driver-id', ctx.store.room.id, ctx.store.you.id);
-  return playerOf(ctx);
+  const more = {also, action: newAction(ctx, marks)};
+  return withStory(ctx, text, more, at, ({first = 1, seq}) => ({...story, events: [first, seq]}));
 }
 
 const RELEASE = {steps: [], count: 0, seconds: 0, until: 0};
 
-/** Plays the story of commands. If the player cannot be fetched, the room gets its clock back.
- * @param {Ctx} ctx @param {ReturnType<typeof claimPlayer>} loading @param {Commands} commands @param {At} [seen] */
-function tell({connection}, loading, commands, seen, hasWaited = false) {
-  const {events, branch} = commands;
-  return loading?.then(
-    async player => {
-      await player.playAction(commands, seen, hasWaited);
-      focusStory();
-    },
-    () => connection.send({type: 'tell', ...RELEASE, after: events[1], branch}).catch(() => {}),
-  );
+/** Sends a command that takes the room's clock, and waits until its story has begun. If the player cannot be fetched, the room
+ * gets its clock back.
+ * @param {Ctx} ctx @param {string} text @param {CommandOptions} more @param {At|undefined} at
+ * @param {(done: Ok) => Omit<Commands, 'branch'|'tab'>} describe */
+function withStory(ctx, text, more, at, describe) {
+  const {store, connection, playhead, showing} = ctx;
+  const tab = showing.names.join();
+  session('driver-id', store.room.id, store.you.id);
+  const loading = playerOf(ctx).catch(() => null);
+  return playhead.activity.during(async () => {
+    const done = await send(ctx, text, {...more, hold: true, ahead: horizonOf(ctx)}, at);
+    const player = await loading;
+    if (player) await player.playAction({...done, ...describe(done), tab}).then(focusStory);
+    else connection.send({type: 'tell', ...RELEASE, after: done.seq, branch: done.branch}).catch(() => {});
+    return done;
+  });
 }
 
 /** The moment on screen. A driver's story is ahead of the room. @param {Ctx} ctx */
@@ -208,7 +185,7 @@ async function send(ctx, text, more, at) {
   );
   try {
     const give = (options = {}) => ctx.connection.command(text, at, {...more, ...seen, ...options});
-    const done = await (at ? carefully(ctx, give) : give());
+    const done = await playhead.activity.during(() => (at ? carefully(ctx, give) : give()));
     playhead.cutTo(done.seq);
     const hasStory = more.hold && !ctx.story?.events && (playhead.playing || ctx.story?.hasMoves);
     ctx.commentary?.tellCommand(done.seq, Boolean(hasStory), Boolean(more.after));
@@ -269,14 +246,16 @@ export async function branchOff(ctx, at = moment(ctx)) {
   return hasMoved;
 }
 
-/** Gives a visitor's command on a new private branch, at the moment on screen. Both messages leave together, or that branch
- * would run on for a round trip. @param {Ctx} ctx @param {string} text */
-export async function commandAlone(ctx, text) {
+/** Gives a visitor's command on a new private branch, at the moment on screen. Both messages leave together, which
+ * saves a round trip. @param {Ctx} ctx @param {string} text */
+export function commandAlone(ctx, text) {
   if (ctx.hands?.collectsMarks) return command(ctx, text);
-  if (moment(ctx)) return branchOff(ctx).then(() => command(ctx, text));
-  const [branching, sending] = [branchOff(ctx, seenMoment(ctx)), command(ctx, text)];
-  sending.catch(() => {}); // a server that has no place for the branch refuses it
-  return (await branching) ? command(ctx, text) : sending;
+  return ctx.playhead.activity.during(async () => {
+    if (moment(ctx)) return branchOff(ctx).then(() => command(ctx, text));
+    const [branching, sending] = [branchOff(ctx, seenMoment(ctx)), command(ctx, text)];
+    sending.catch(() => {}); // a server that has no place for the branch refuses it
+    return (await branching) ? command(ctx, text) : sending;
+  });
 }
 
 /** Whether somebody who asks for something is shown the answer, and not the long way to it: where the service's way is long,

@@ -9,7 +9,13 @@ import {isBroken, lastPresses} from './last-presses.js';
 
 /** Shows two protocols, on a fresh cluster if this one would favour either. Where their buttons mean the same to both, the
  * last experiment is repeated there. Undo returns to the cluster and its tab. @param {Ctx} ctx @param {string[]} pair */
-export async function compareAfresh(ctx, pair) {
+export function compareAfresh(ctx, pair) {
+  const {activity} = ctx.playhead;
+  return activity.inTurn(() => activity.during(() => compare(ctx, pair)));
+}
+
+/** @param {Ctx} ctx @param {string[]} pair */
+async function compare(ctx, pair) {
   const {actions, showing, store} = ctx;
   const startsOver = hasLeftovers(ctx, pair) && !hasOwnData(ctx) && actions.enabled('branch.startOver') === true;
   const {names, picture} = showing;
@@ -21,7 +27,7 @@ export async function compareAfresh(ctx, pair) {
     store,
     pair.map(name => ctx.lenses.of(name)),
   );
-  await actions.run('branch.startOver', {names, picture});
+  await actions.runNow('branch.startOver', {names, picture});
   if (store.branch === left) return;
   if (presses.length) actions.notice(ctx.i18n.t('actions.done.start-over.again'));
   try {

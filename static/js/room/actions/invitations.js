@@ -165,13 +165,7 @@ export function toAction(lens, invitation) {
       const found = invitation.run(clusterNow(ctx, lens, ctx.playhead.shown.view));
       return typeof found === 'string' ? found : true;
     },
-    run(ctx) {
-      const go = () => press(ctx, lens, invitation);
-      if (!tellsStories(ctx) || !isRequest(ctx, lens, invitation)) return go();
-      const done = lastRequests.get(ctx.store)?.then(go, go) ?? go();
-      lastRequests.set(ctx.store, done);
-      return done;
-    },
+    run: ctx => press(ctx, lens, invitation),
   };
 }
 
@@ -183,16 +177,18 @@ export const askedAfter = ({store}) => askings.get(store) ?? Infinity;
 /** @param {Ctx} ctx */
 const noteAsking = ({playhead, store}) => askings.set(store, playhead.meant.live ? store.head : playhead.meant.seq);
 
-/** A page's latest press that makes a request. The next waits until the room has answered it.
- * @type {WeakMap<Ctx['store'], Promise<unknown>>} */
-const lastRequests = new WeakMap();
+/** A fault that becomes a mark is drawn at once. For any other press, the page waits.
+ * @param {Ctx} ctx @param {Lens} lens @param {Invitation} invitation */
+function press(ctx, lens, invitation) {
+  if (ctx.hands?.collectsMarks && !needsTime(ctx, lens, invitation)) return pressWhileTimeStands(ctx, lens, invitation);
+  return ctx.playhead.activity.during(() => give(ctx, lens, invitation));
+}
 
 /** @param {Ctx} ctx @param {Lens} lens @param {Invitation} invitation */
-async function press(ctx, lens, invitation) {
+async function give(ctx, lens, invitation) {
   if (mayAct(ctx) !== true) await branchOff(ctx);
-  if (ctx.hands?.collectsMarks && !needsTime(ctx, lens, invitation)) return pressWhileTimeStands(ctx, lens, invitation);
   if (ctx.hands?.marks.length) await ctx.hands.goOn();
-  await finishOpenStory(ctx, lens, invitation);
+  finishOpenStory(ctx, lens, invitation);
   const readiness = await untilReady(ctx, lens, invitation);
   if (readiness === 'never') return;
   const now = clusterNow(ctx, lens, viewToActOn(ctx));
@@ -250,11 +246,10 @@ const keepPlaying = ({playhead, story}) => (playhead.playing || story?.waits ? u
 
 /** One request at a time: a press that makes one first takes a playing story to its end. While time is stopped, it comes at
  * the moment shown, as a fault always does. @param {Ctx} ctx @param {Lens} lens @param {Invitation} invitation */
-async function finishOpenStory(ctx, lens, invitation) {
+function finishOpenStory(ctx, lens, invitation) {
   const {playhead} = ctx;
   const player = playhead.roomPlayer;
   if (!player || invitation.hitsOpenRequest || !isRequest(ctx, lens, invitation)) return;
-  if (player.isPreparing) await player.request;
   const {plan} = player;
   if (!plan || !player.hasOwnStory || !player.isRunning) return;
   if (!playhead.playing || !playhead.meant.live || player.ownPace === 'wait') return;

@@ -81,18 +81,18 @@ export const isStranded = (view, lens, client, leastUs) =>
   Boolean(view && waitsInVain(view, lens, client, leastUs) && !isStuck(view, lens));
 
 /** Whether the picture shows the end of an action's story, after which nothing more comes of a request. @param {Ctx} ctx */
-function isStoryOver({playhead: {player, roomPlayer}, store}) {
-  if (roomPlayer?.isPreparing) return false;
+function isStoryOver({playhead: {player, roomPlayer, activity}, store}) {
+  if (activity.isWaiting) return false;
   return player?.count ? player.isLast && player.hasMoved : roomPlayer?.openAction?.branch === store.branch;
 }
 
 /** How long a client must have waited to be offered a retry. Without a story, as after a reload, its answer may still be in
  * the making. A client that a lesson keeps waiting is offered one only after an action. @param {Ctx} ctx @param {Lens[]} lenses */
 function leastWaitUs(ctx, lenses) {
-  const {player, roomPlayer} = ctx.playhead;
+  const {player, roomPlayer, activity} = ctx.playhead;
   if (lenses.some(lens => hasPatientClients(ctx, lens)))
     return isStoryOver(ctx) ? 0 : player?.count ? Infinity : USUAL_TIMEOUT_US;
-  const hasActed = roomPlayer?.openAction?.branch === ctx.store.branch && !roomPlayer.isPreparing;
+  const hasActed = roomPlayer?.openAction?.branch === ctx.store.branch && !activity.isWaiting;
   return hasActed && (!roomPlayer.hasOwnStory || roomPlayer.isLast) ? 0 : Infinity;
 }
 

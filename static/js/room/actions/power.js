@@ -68,4 +68,5 @@ export const clickNode = {
   },
   /** @param {Ctx} ctx @param {string} id */
   run: (ctx, id) => tryCommand(ctx, clickCommand(ctx, id)),
+  foresee: clickCommand,
 };

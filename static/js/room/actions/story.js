@@ -78,7 +78,7 @@ const playerAction = (id, keys, type) =>
     ctx => mayPress(ctx, type),
     async ({playhead, hands}) => {
       if (type === 'back' && hasLandedInPause(playhead)) return playhead.player?.park();
-      if (type === 'back' && hands?.actionBehind) return void (await hands.goBack());
+      if (type === 'back' && hands?.actionBehind) return void (await hands.goBackTo(hands.actionBehind));
       if (type !== 'back' && playhead.arrangement?.length && playhead.mayDrive) return void (await playhead.play());
       if (type === 'next' && isStoppedInStory(playhead)) return playhead.player?.send({type: 'step'});
       const onlyMoves = type === 'back' || (type === 'next' && isInEarlierAction(playhead));

@@ -80,8 +80,8 @@ class Row {
 
   /** Whether the row must be drawn in every frame, because the forward button follows the story's position. */
   get everyFrame() {
-    const {player, telling} = this.ctx.playhead;
-    return Boolean(telling) || (this.hasStory && !player?.isFinished);
+    const {player, activity} = this.ctx.playhead;
+    return activity.isWaiting || (this.hasStory && !player?.isFinished);
   }
 
   /** Adapts the row to its width: controls that do not fit move into the *Try…* menu, and back when they fit.
@@ -112,7 +112,6 @@ class Row {
     const isDue = !this.everyFrame || position !== this.position;
     this.position = position;
     this.sides.draw(shown, isDue ? {all: true} : changed, ctx.playhead.wall());
-    if (ctx.hands?.isRepeating) return; // the button that was pressed keeps its words
     this.drawTrail();
     forward.draw(this.hasStory, true, this.offers);
     invitations.leaveOut(forward.action);
@@ -143,8 +142,7 @@ class Row {
   drawTrail() {
     const {actions, playhead} = this.ctx;
     const hadStory = this.hasStory;
-    const isComing = Boolean(playhead.telling || playhead.roomPlayer?.isPreparing);
-    this.hasStory = isComing || showsTrail(this.ctx, hadStory);
+    this.hasStory = playhead.activity.isWaiting || showsTrail(this.ctx, hadStory);
     if (this.hasStory !== hadStory) playhead.changed({transport: true});
     const mayGoBack = this.hasStory && actions.enabled('story.back') === true;
     this.trail.draw((this.hasStory && playhead.player) || NO_STORY, 'read', () => mayGoBack);

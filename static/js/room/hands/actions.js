@@ -38,7 +38,7 @@ export function addHands(ctx) {
     if (ctx.story?.awaitsAnswers) return 'story.why.asking';
     if (isAfterDeparture(ctx.store) && ctx.connection.state === 'open') return true;
     return firstRefusal(
-      hands.earlier.length + hands.marks.length + ctx.connection.presses.size > 0 || mayTakeBack(ctx.store),
+      hands.earlier.length + hands.marks.length > 0 || ctx.playhead.activity.isWaiting || mayTakeBack(ctx.store),
       mayAct(ctx),
     );
   };
@@ -61,14 +61,7 @@ export function addHands(ctx) {
       id: 'hands.other-ending',
       label: 'hands.other-ending',
       enabled: mayUndo,
-      async run() {
-        if (hands.isRepeating) return;
-        hands.isRepeating = true;
-        await showOtherEnding(ctx).finally(() => {
-          Object.assign(hands, {isRepeating: false, repeatedQuestion: ''});
-          ctx.playhead.changed({hand: true, transport: true});
-        });
-      },
+      run: () => ctx.playhead.activity.during(() => showOtherEnding(ctx).finally(() => (hands.repeatedQuestion = ''))),
     },
     reset,
   ];

@@ -147,9 +147,10 @@ export async function repeatFor(ctx, {commands: added, keepsSilences}) {
   const question = view && questionOfMarks(view, again);
   hands.repeatedQuestion = question ? i18n.t(question.key, question.params) : ''; // after Undo, its messages have no names
   playhead.follow(); // a link's story is told from the past
-  await hands.inTurn(() => takeBack(ctx, after ? [] : again));
+  await takeBack(ctx, after ? [] : again);
   // Marks are checked against the picture, and Undo opens the interrupted story again. Both must have arrived.
-  while (playhead.shown.seq > store.head || playhead.roomPlayer?.isPreparing) await hands.waitBriefly();
+  await playhead.roomPlayer?.request;
+  playhead.present(playhead.wall());
   if (story) story.isPosed = false; // a link's question is not asked again
   if (!after) return void (await hands.goOn());
   const commands = kept.length + added.length;

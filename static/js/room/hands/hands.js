@@ -40,13 +40,9 @@ export class Hands {
     /** The arrangement before each touch, for Undo. @type {Mark[][]} */ this.earlier = [];
     /** Whether the marked timers have come back with Undo, so that the next choice replaces them. */
     this.replacesTimers = false;
-    /** Whether the last action is being given again for its other ending. Time then stands only for a moment. */
-    this.isRepeating = false;
-    /** Meanwhile, the question of the new experiment. */
+    /** The question of the new experiment, while the last action is being given again for its other ending. */
     this.repeatedQuestion = '';
     /** The private branch that a viewer is waiting for. @type {Promise<unknown>|null} */ this.copying = null;
-    /** The latest Undo, or Back to an earlier action. The next one waits for it. @type {Promise<unknown>} */
-    this.returning = Promise.resolve();
     ctx.playhead.goOn = () => this.goOn();
     ctx.playhead.isOfOtherTab = marks => isOfOtherTab(ctx, marks);
     const restore = () => (this.earlier = restoreTouches(ctx));
@@ -93,8 +89,8 @@ export class Hands {
    * @returns {import('../../figure/story/forward.js').Words|undefined} */
   get otherEnding() {
     const {ctx} = this;
-    const {telling, player, roomPlayer} = ctx.playhead;
-    if (document.body.dataset.seat || telling || roomPlayer?.isPreparing || !player?.hasMoved) return undefined;
+    const {player, activity} = ctx.playhead;
+    if (document.body.dataset.seat || activity.isWaiting || !player?.hasMoved) return undefined;
     return otherEndingOf(ctx);
   }
 
@@ -241,7 +237,7 @@ export class Hands {
     const {ctx} = this;
     const {playhead} = ctx;
     await this.copying;
-    if (playhead.telling || !playhead.shown.view) return undefined;
+    if (playhead.pending.length || !playhead.shown.view) return undefined;
     if (!playhead.mayDrive && (playhead.following || request)) await branchOff(ctx);
     const {view} = playhead.shown;
     /** @type {Mark[]} */ const joining = request ? [{kind: 'request', target: button, commands: request}] : [];
@@ -267,13 +263,11 @@ export class Hands {
 
   /** Takes back the last touch, or else the last action, or else what is left of the arrangement. */
   undo() {
-    return this.inTurn(async () => {
-      const {store, playhead, connection} = this.ctx;
-      while (playhead.telling || connection.presses.size) await this.waitBriefly();
-      // A touch that never reached the room has changed nothing.
-      while (this.earlier.length && isSameMarks(this.earlier[this.earlier.length - 1], this.marks)) this.earlier.pop();
-      if (this.earlier.length || mayTakeBack(store) !== true)
-        return void (await this.arrange(this.earlier.pop() ?? []));
+    const {store, playhead} = this.ctx;
+    // A touch that never reached the room has changed nothing.
+    while (this.earlier.length && isSameMarks(this.earlier[this.earlier.length - 1], this.marks)) this.earlier.pop();
+    if (this.earlier.length || mayTakeBack(store) !== true) return this.arrange(this.earlier.pop() ?? []);
+    return playhead.activity.during(async () => {
       await takeBack(this.ctx);
       this.replacesTimers = true;
     });
@@ -283,8 +277,8 @@ export class Hands {
    * in a class, because the other screens could not follow a replay on this page. */
   get actionBehind() {
     const {store, playhead, showing} = this.ctx;
-    const {player, roomPlayer, telling} = playhead;
-    if (!player || telling || roomPlayer?.isPreparing || document.body.dataset.seat) return undefined;
+    const {player, roomPlayer, activity} = playhead;
+    if (!player || activity.isWaiting || document.body.dataset.seat) return undefined;
     const told = loggedActions(store).filter(({origin, seq}) => origin && seq >= store.oldest);
     if (!player.isOnThisTab)
       return player === roomPlayer ? told.slice(-1).find(({tab}) => showing.names.includes(tab[0])) : undefined;
@@ -294,17 +288,11 @@ export class Hands {
     return told.findLast(it => it.origin && it.origin.since < origin.since);
   }
 
-  /** Back, where it leaves the story on screen. */
-  goBack() {
-    return this.inTurn(async () => {
-      const {goBackTo} = await import('./back.js').catch(failAsOffline);
-      const action = this.actionBehind;
-      await (action ? goBackTo(this.ctx, action) : this.ctx.playhead.player?.press('back'));
-    });
-  }
-
-  /** Of quick presses, each starts from where the one before has led. @param {() => Promise<unknown>} work */
-  inTurn(work) {
-    return (this.returning = this.returning.then(work, work));
+  /** Back, where it leaves the story on screen. @param {import('../actions/action-log.js').LoggedAction} action */
+  goBackTo(action) {
+    const {ctx} = this;
+    return ctx.playhead.activity.during(async () =>
+      (await import('./back.js').catch(failAsOffline)).goBackTo(ctx, action),
+    );
   }
 }

@@ -99,7 +99,7 @@ export class Linked {
   draw() {
     const {ctx, shared} = this;
     const {store, i18n, playhead, story} = ctx;
-    if (playhead.telling || playhead.roomPlayer?.isPreparing) return; // an action is on its way into the log
+    if (playhead.activity.isWaiting) return; // an action is on its way into the log
     const [actions, pose] = [loggedActions(store), poseOnScreen(ctx)];
     // Of an action without marks, the signature has only the moment, at which the reader may have done something else.
     const isReplaced = store.actions.some(it => isPressedHere(it) && !it.marks.length);
@@ -176,9 +176,9 @@ export class Linked {
     const {playhead, store, hands} = ctx;
     const {branch} = store;
     await new Promise(resolve => playhead.addView({draw: () => playhead.following && resolve(null)}));
-    await hands?.returning.catch(() => {}); // the other ending begins with an Undo, whose marks a `play` would drop
+    await playhead.activity.inTurn(() => {}); // the other ending begins with an Undo, whose marks a `play` would drop
     if (this.telling !== telling) return;
-    const isOvertaken = playhead.arrangement?.length || playhead.telling || store.branch !== branch;
+    const isOvertaken = playhead.arrangement?.length || store.branch !== branch;
     this.comingPose = null;
     if (isOvertaken || !pose) return void (playhead.arrangement || (await playhead.transport('play')));
     const arranging = hands?.arrange(pose.marks);

@@ -39,7 +39,7 @@ export function factsOf({playhead, layers}, allowsMarks) {
   const isPaused = !playing && isOwnStory && (layers.isFolded || Boolean(player?.state.elapsedMs));
   return {
     allowsMarks,
-    isCommanding: Boolean(playhead.telling),
+    isCommanding: playhead.pending.length > 0,
     isPlaying: playing,
     hasArrangement: Boolean(playhead.arrangement),
     isPausedInStory: isPaused,

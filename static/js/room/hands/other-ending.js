@@ -19,7 +19,7 @@ export function otherEndingOf(ctx) {
   const {origin, tab} = loggedActions(store).at(-1) ?? {};
   const answer = player && answerIn(player.state.beats);
   if (!answer || !origin || tab?.[0] !== lens.service || answer.params.since !== origin.since) return undefined;
-  if (!hands || !playhead.mayDrive || playhead.telling) return undefined;
+  if (!hands || !playhead.mayDrive) return undefined;
   const of = `${store.room.id} ${store.branch} ${origin.actions[0]}`;
   if (found.get(store)?.of !== of) search(ctx, of, origin, answer.params.ending);
   const isTold = player.state.beats.slice(0, player.index + 1).some(beat => answerIn([beat]));

@@ -71,7 +71,7 @@ class Plans {
 
   draw() {
     const {playhead, i18n, direction} = this.ctx;
-    const marked = playhead.telling ? [] : (playhead.arrangement ?? []).flatMap(mark => mark.commands);
+    const marked = playhead.pending.length ? [] : (playhead.arrangement ?? []).flatMap(mark => mark.commands);
     const commands = [...marked, ...(direction?.planned ?? [])];
     this.stages.root.dataset.plans = networkVerbs(commands).join(' ');
     const labels = networkVerbs(marked).map(verb => i18n.t(`hands.plan.${verb}`)); // a lesson's question says it itself

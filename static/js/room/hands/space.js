@@ -10,9 +10,9 @@ const BEGINS_STORY = '.invitation, .entry, .stage button, .forward-button, .trai
 const REPEATED = '.forward-button, .trail-button';
 
 /** @param {Ctx} ctx */
-function isInStory({playhead: {player, roomPlayer, telling, arrangement}}) {
+function isInStory({playhead: {player, activity, arrangement}}) {
   if (arrangement) return !arrangement.length; // a button that has made a mark can take it back
-  return Boolean(telling || roomPlayer?.isPreparing || (player?.beat && player.state.name !== 'ended'));
+  return Boolean(activity.isWaiting || (player?.beat && player.state.name !== 'ended'));
 }
 
 /** @param {Ctx} ctx */

@@ -20,16 +20,16 @@ export class ExperimentSpeech {
   /** @param {number} messages how many have a button */
   draw(messages) {
     const {playhead, linked, narrator, hands, i18n} = this.ctx;
-    const {arrangement, telling, shown} = playhead;
+    const {arrangement, activity, shown} = playhead;
     this.introduceRepeat(hands?.repeatedQuestion ?? '');
-    if (hands?.isRepeating) return;
+    if (activity.isWaiting) return;
     if (linked?.title && !this.said.link) this.sayIfNew('link', linked.title);
     const question = shown.view && narrator?.readMarks?.(shown.view);
     const hadMarks = Boolean(this.said.marks);
     if (this.said.pause && !arrangement) announce(i18n.t('story.said.playing'));
     this.sayIfNew('pause', arrangement ? i18n.t('hands.stopped') : '');
     this.sayIfNew('marks', question ? textOf(question) : '');
-    if (hadMarks && arrangement?.length === 0 && !telling) announce(i18n.t('hands.cleared'));
+    if (hadMarks && arrangement?.length === 0) announce(i18n.t('hands.cleared'));
     const isAsking = linked?.openPrediction ?? playhead.roomPlayer?.openPrediction;
     const waits = hands?.mode === 'stepping' && !isAsking;
     const rest = waits ? i18n.t(messages ? 'hands.rests.messages' : 'hands.rests') : '';

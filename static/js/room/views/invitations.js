@@ -30,7 +30,6 @@ export class Invitations {
     /** @type {Button[]} */ this.buttons = [];
     /** The one under the mouse, which does not become one of another kind. @type {Button|null} */ this.aimed = null;
     /** The action to which the mouse has been moved since the last press, or ''. */ this.approached = '';
-    /** The latest press, where each must see what the one before has done. */ this.turn = Promise.resolve();
     this.list = h('div', {class: 'invitation-list'});
     this.table = h('table', {class: 'race'});
     /** Fetched when two first stand side by side; null meanwhile. @type {import('./race.js').Race|null|undefined} */
@@ -141,9 +140,7 @@ export class Invitations {
     if (clicks > 1 && id !== this.pressed) return;
     this.pressed = id;
     this.approached = '';
-    const {actions, lens} = this.ctx;
-    const run = () => actions.run(id);
-    return lens.invitations.takeTurns ? (this.turn = this.turn.then(run, run)) : run();
+    return this.ctx.actions.run(id);
   }
 
   /** The one under the mouse stays until it has been pressed and has nothing left to do. For a repair, either is enough.

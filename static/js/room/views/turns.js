@@ -95,7 +95,7 @@ export class Turns {
     const {playhead, lens, story} = this.ctx;
     const {state, isFinished} = this.player;
     const isOver = state.name === 'ended' || (isFinished && story?.pace !== 'wait');
-    return isOver && lens.service === this.service && !playhead.arrangement && !playhead.telling;
+    return isOver && lens.service === this.service && !playhead.arrangement && !playhead.activity.isWaiting;
   }
 
   /** The room is taken to the end of the second story first, so that all of it lies in the past.

@@ -92,8 +92,9 @@ export class Trial {
   async leapTo(time) {
     const {playhead} = this.desk.ctx;
     const player = playhead.roomPlayer;
-    const isIdle = playhead.following && playhead.playing && !playhead.telling && this.desk.follower?.isAlone;
-    if (!player || !isIdle || player.hasOwnStory || player.isPreparing) return;
+    const isIdle =
+      playhead.following && playhead.playing && !playhead.activity.isWaiting && this.desk.follower?.isAlone;
+    if (!player || !isIdle || player.hasOwnStory) return;
     if (await player.leapTo(view => view.time >= time)) player.cancel();
   }
 

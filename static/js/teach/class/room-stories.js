@@ -50,8 +50,7 @@ export class RoomStories {
     const {store, playhead, connection, lenses, showing} = this.ctx;
     if (!this.isClaimDue || connection.state !== 'open' || lenses.isLoading(showing.names)) return;
     this.branch = store.branch;
-    if (store.transport.story || loggedActions(store).length || playhead.telling || player.isPreparing)
-      return this.desk.draw();
+    if (store.transport.story || loggedActions(store).length || playhead.activity.isWaiting) return this.desk.draw();
     this.become('asking');
     await player.ask('upcoming').finally(() => this.become('idle'));
     if (player.hasOwnStory) letRun(this.desk);

@@ -54,7 +54,7 @@ export function storyState(
   {lead, question, isPredicting, clip, screen, awaitsDetour},
   predicting,
 ) {
-  const {player, roomPlayer, telling} = playhead;
+  const {player, roomPlayer, activity} = playhead;
   const isStory = (!clip || screen.kind === 'lead-up') && player?.beat?.narrations;
   const {index = 0, count = 0} = (isStory && player) || {};
   const isOwnPoll = Boolean(lead.lecture?.isAside) && !question?.predicts;
@@ -62,12 +62,12 @@ export function storyState(
   const {endings, marksHaveQuestion: offersMarks} = predicting;
   return {
     isComing: Boolean(
-      telling ||
+      activity.isWaiting ||
         predicting.isAsking ||
         endings.isRepeating ||
         offersMarks === undefined ||
         awaitsDetour ||
-        (roomPlayer?.isPreparing ?? store.transport.story?.holds),
+        (roomPlayer ? activity.name === 'offline' : store.transport.story?.holds),
     ),
     isArranging: Boolean(playhead.arrangement && hands?.isOffered),
     offersMarks: Boolean(offersMarks),

@@ -18,9 +18,15 @@ export class Watched {
   /** The title and link of the story on stage, or undefined without one. */
   get record() {
     const {ctx, model} = this.desk;
-    const {origin, isPreparing, beat} = ctx.playhead.roomPlayer ?? {};
+    const {origin, beat} = ctx.playhead.roomPlayer ?? {};
     const isOfClass = !ctx.store.isPrivate && !model.everybody.plays && !model.everybody.waits;
-    if (!origin?.actions.length || isPreparing || !beat || !isOfClass || !ctx.store.event(origin.after))
+    if (
+      !origin?.actions.length ||
+      ctx.playhead.activity.isWaiting ||
+      !beat ||
+      !isOfClass ||
+      !ctx.store.event(origin.after)
+    )
       return undefined;
     // Two claims can begin alike, so the same action at the same moment is another story in another live cluster.
     const story = `${model.everybody.plan?.at ?? ctx.store.room.id} ${this.predicting.story}`;
@@ -35,9 +41,9 @@ export class Watched {
    * as on the server, which reports a claim of the plan (scenario_screens.py). */
   get claimRecord() {
     const {store, playhead} = this.desk.ctx;
-    const {origin, isPreparing} = playhead.roomPlayer ?? {};
+    const {origin} = playhead.roomPlayer ?? {};
     const name = this.desk.model.everybody.isLive && !store.isPrivate && claimOnStage(store);
-    if (!name || !origin || origin.since || origin.actions.length || isPreparing) return undefined;
+    if (!name || !origin || origin.since || origin.actions.length || playhead.activity.isWaiting) return undefined;
     const link = claimAddress(name);
     if (link !== this.current?.story) {
       const record = Promise.resolve({title: store.room.title ?? {}, link});
