@@ -14,6 +14,7 @@ SUITES = ("basic", "ci", "long", "slow")
 LEFT_TO_CI = (
     "tests/browser/",
     "tests/visitors/",
+    "tests/transcripts/",
     "tests/predictions/",
     "tests/check/raft_lab/",
     "tests/operate/logs/",

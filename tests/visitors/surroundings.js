@@ -83,8 +83,11 @@ const socketOf = around =>
   class {
     static CONNECTING = CONNECTING;
     static OPEN = OPEN;
+    static CLOSED = CLOSED;
     readyState = CONNECTING;
-    id = around.open(this, 'open');
+    constructor(url) {
+      this.id = around.open(this, 'open', String(url).replace(/^ws:\/\/[^/]*/, ''));
+    }
     send(text) {
       around.sent.push([this.id, 'message', text]);
     }

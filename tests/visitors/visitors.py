@@ -88,8 +88,8 @@ class Browser:
 
 
 @contextmanager
-def browsing(script: str = "visitor.js") -> Iterator[Browser]:
-    command = [str(NODE), str(Path(__file__).with_name(script))]
+def browsing(script: str = "visitor.js", options: tuple[str, ...] = ()) -> Iterator[Browser]:
+    command = [str(NODE), *options, str(Path(__file__).parent / script)]
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as process:
         yield Browser(process)
         assert process.stdin

@@ -1,0 +1,85 @@
+"""Writes down what one tab has shown."""
+
+from __future__ import annotations
+
+from tests.transcripts.tabs import Seen, Tab
+
+INDENT = "    "
+
+
+def controls_of(seen: Seen) -> str:
+    """Return such as `[Go on] {will crash}`."""
+    return " ".join(([f"[{seen.button}]"] if seen.button else []) + [f"{{{mark}}}" for mark in seen.marks])
+
+
+class Column:
+    def __init__(self, tab: Tab) -> None:
+        self.tab = tab
+        self.lines: list[str] = []
+        self.sentence = ""
+        self.sentences = 0
+        """How many have appeared since the last press."""
+        self.changed_at = 0.0
+        self._loads, self._is_loading = 0, True
+        self._controls = ""
+        self._had: set[str] = set()
+        """The controls that this sentence has had."""
+        self._repeats: set[str] = set()
+        """Those that a reloaded page may show again, because it plays the sentence's movement again."""
+        self._notices: list[str] = []
+        self._open_line: int | None = None
+
+    @property
+    def shows_sentence(self) -> bool:
+        return bool(self.sentence) and not self._is_loading
+
+    def write_input(self, line: str) -> None:
+        """Note a press. Without a line, it repeats the one before."""
+        self.sentences, self._repeats = 0, set()
+        if line:
+            self.lines.append(line)
+            self._open_line = None
+
+    def write(self, text: str) -> None:
+        self.lines.append(INDENT + text)
+
+    def note_reload(self) -> None:
+        self._repeats = set(self._had)
+
+    def look(self, now: float) -> None:
+        tab, seen = self.tab, self.tab.seen
+        if tab.loads != self._loads:
+            self._loads, self._is_loading = tab.loads, True
+        if self._is_loading and seen.sentence:
+            self._is_loading, self.changed_at = False, now
+        before = len(self.lines), self._controls
+        if not self._is_loading:
+            self._note_sentence(seen.sentence, seen.position)
+        if not self._is_loading or not self.sentence:
+            self._note_controls(controls_of(seen))
+        for notice in seen.notices:
+            if notice not in self._notices:
+                self.write(f"! {notice}")
+        self._notices = seen.notices
+        while tab.errors:
+            self.write(f"error: {tab.errors.pop(0).splitlines()[0]}")
+        if before != (len(self.lines), self._controls):
+            self.changed_at = now
+
+    def _note_sentence(self, sentence: str, position: str) -> None:
+        if sentence == self.sentence:
+            return
+        self.sentence = sentence
+        self.sentences += bool(sentence)
+        self._open_line, self._controls, self._had, self._repeats = len(self.lines), "", set(), set()
+        self.write(f"{position} {sentence}".strip() if sentence else "(nothing)")
+
+    def _note_controls(self, controls: str) -> None:
+        if controls in ("", self._controls) or controls in self._repeats:
+            return
+        if self._open_line is None:
+            self._open_line = len(self.lines)
+            self.write("…")
+        self.lines[self._open_line] += f"  {controls}"
+        self._controls = controls
+        self._had.add(controls)

@@ -1,0 +1,117 @@
+/** What a person sees of a page, and does with it. Only this file knows the page's elements. */
+
+import {isShown} from './window.js';
+
+const CAPTION = '.caption-words, .k-caption';
+const FORWARD = '.forward-button, .k-next .primary';
+const TRAIL = '.trail-marks';
+const MARKS = '.plan-label, .message-target[aria-pressed=true], .timer-target[aria-pressed=true]';
+const NOTICES = '.notice.shown, .page-notice, .k-trouble';
+const BUTTONS = 'button, summary, a[href], [role=menuitem]';
+
+const shown = selector => [...document.querySelectorAll(selector)].filter(isShown);
+const tidy = text => text.replace(/\s+/g, ' ').trim();
+const textOf = el => tidy(el.textContent);
+const labelOf = el => el.getAttribute('aria-label') ?? textOf(el.querySelector('b') ?? el);
+
+/** Returns a quicker `shown` for one frame. It skips pictures, and needs a class in the last part of each selector. */
+function shownNow() {
+  /** @type {Map<string, Element[]>} */ const byClass = new Map();
+  (function visit(parent) {
+    for (const el of parent.children) {
+      if (el.localName === 'svg' || el.localName === 'header' || el.hasAttribute('hidden')) continue;
+      for (const name of el.className.split(' ')) byClass.getOrInsert(name, []).push(el);
+      visit(el);
+    }
+  })(document.body);
+  const matching = selector => byClass.get(/.*\.([\w-]+)/.exec(selector)[1])?.filter(el => el.matches(selector)) ?? [];
+  return selectors => [...new Set(selectors.split(', ').flatMap(matching))];
+}
+
+/** Such as `2/6`. */
+function positionOf(trail) {
+  const dots = [...(trail?.children ?? [])];
+  return dots.length ? `${dots.filter(it => it.className === 'told').length}/${dots.length}` : '';
+}
+
+export function look() {
+  const {waiting, cutOff} = document.documentElement.dataset;
+  const find = shownNow();
+  const [forward] = find(FORWARD);
+  return {
+    sentence: find(CAPTION).map(textOf).filter(Boolean).join(' | '),
+    position: positionOf(find(TRAIL)[0]),
+    button: forward ? textOf(forward) : '',
+    marks: find(MARKS).map(labelOf).filter(Boolean),
+    notices: find(NOTICES).map(textOf).filter(it => it && it !== waiting && it !== cutOff), // these two are about the delay
+  };
+}
+
+/** A closed menu shows only its summary. */
+const isReachable = el => !(el.matches('summary') ? el.parentElement.parentElement : el).closest('details:not([open])');
+const buttons = () => shown(BUTTONS).filter(isReachable);
+
+/** One whose whole label it is comes before one whose label only begins so. */
+function buttonCalled(words) {
+  const all = buttons();
+  const namesOf = el => [labelOf(el), textOf(el)];
+  return all.find(el => namesOf(el).includes(words)) ?? all.find(el => namesOf(el).some(it => it.startsWith(words)));
+}
+
+/** @param {Element|undefined} el @returns {boolean} whether it is there */
+function click(el, [clientX, clientY] = [0, 0]) {
+  if (!el) return false;
+  const how = {bubbles: true, cancelable: true, clientX, clientY, detail: 1, isPrimary: true, pointerType: 'mouse'};
+  el.dispatchEvent(new PointerEvent('pointerdown', how));
+  if (el.dispatchEvent(new MouseEvent('mousedown', how))) (el.closest(`${BUTTONS}, [tabindex]`) ?? el).focus();
+  el.dispatchEvent(new PointerEvent('pointerup', how));
+  const event = new MouseEvent('click', how);
+  Object.defineProperty(event, 'timeStamp', {value: performance.now()});
+  if (!el.disabled) el.dispatchEvent(event);
+  return true;
+}
+
+/** Where in its picture a server's disc is drawn. */
+function centreOf(disc) {
+  const centre = ['cx', 'cy'].map(name => Number(disc.getAttribute(name)));
+  for (let el = disc; !el.matches('svg'); el = el.parentElement) {
+    const moved = /translate[(:]\s*([-\d.]+)(?:px)?[ ,]+([-\d.]+)/.exec(`${el.getAttribute('transform')} ${el.getAttribute('style')}`);
+    for (const axis of moved ? [0, 1] : []) centre[axis] += Number(moved[axis + 1]);
+  }
+  return centre;
+}
+
+function clickServer(name) {
+  const [disc] = shown(`[data-node="${name}"] .body`);
+  return Boolean(disc) && click(disc, centreOf(disc));
+}
+
+const KEYS = {Space: ' ', Left: 'ArrowLeft', Right: 'ArrowRight'};
+
+function type(name) {
+  const ctrlKey = name.startsWith('Ctrl+');
+  const bare = name.replace('Ctrl+', '');
+  const how = {key: KEYS[bare] ?? (bare.length === 1 ? bare.toLowerCase() : bare), ctrlKey, bubbles: true, cancelable: true};
+  const target = document.activeElement ?? document.body;
+  const isLeftToBrowser = ['keydown', 'keyup'].map(kind => target.dispatchEvent(new KeyboardEvent(kind, how))).every(Boolean);
+  if (isLeftToBrowser && [' ', 'Enter'].includes(how.key) && target.matches(BUTTONS)) target.click();
+  return true;
+}
+
+const PRESSES = {
+  forward: () => click(shown(FORWARD)[0]),
+  press: words => click(buttonCalled(words)),
+  click: clickServer,
+  key: type,
+};
+
+/** @param {keyof PRESSES} verb @param {string} what @returns {boolean} false if the page has no such thing */
+export const press = (verb, what) => PRESSES[verb](what);
+
+/** @returns {string[]} the presses that concern the story and the cluster, and that the page offers now */
+export function offers() {
+  const isOffered = el => el.matches('button') && el.getAttribute('aria-disabled') !== 'true' && !el.matches(FORWARD);
+  const own = buttons().filter(el => isOffered(el) && el.closest('.controls, .targets, .undo, [data-action="branch.startOver"]'));
+  const servers = shown('.node[data-node]').map(el => el.dataset.node);
+  return [...new Set([...own.map(el => `press ${labelOf(el)}`), ...servers.map(name => `click ${name}`)])];
+}

@@ -1,0 +1,21 @@
+"""The same presses, at the same sentences, give the same transcript at any delay, and after a reload."""
+
+import pytest
+
+from tests.transcripts.expected_failures import DIFFERING
+from tests.transcripts.play import FILES, WAYS, difference, play
+
+DIFFERS = pytest.mark.xfail(reason="the page races its room", raises=AssertionError)
+RUNS = [
+    pytest.param(name, way, marks=[DIFFERS] if way in DIFFERING.get(name, "").split() else [])
+    for name in FILES
+    for way in WAYS
+]
+
+
+@pytest.mark.parametrize(("name", "way"), RUNS)
+def test_a_transcript_is_as_its_file_says(browsers, name, way):
+    expected = FILES[name].read_text(encoding="utf-8")
+    changes = difference(expected, play(expected, WAYS[way], browsers), way)
+    if changes:
+        raise AssertionError(changes)
