@@ -104,6 +104,11 @@ def navigation(request: Request) -> dict[str, object]:
     }
 
 
+def tab_address(request: Request, name: str) -> str:
+    """Return where the header's link to a tab leads. `name` is the tab's label in lower case."""
+    return next(address for label, address in _links(request, TABS) if label.lower() == name)
+
+
 def _links(request: Request, tabs: tuple[Tab, ...]) -> tuple[Page, ...]:
     if request.app.state.settings.live:
         return tuple(Page(tab.label, f"/live?{tab.query}") for tab in tabs)

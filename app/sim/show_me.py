@@ -44,6 +44,12 @@ def claim_called(name: str) -> Claim:
     return claims()[name]
 
 
+def claim_after(claim: Claim) -> Claim | None:
+    """Return the next claim of the same tab, or None after its last."""
+    of_tab = [it for it in claims().values() if it.tab == claim.tab]
+    return next(iter(of_tab[of_tab.index(claim) + 1 :]), None)
+
+
 def at_first_sentence(config: ClusterConfig, keep_events: int) -> Timeline:
     """Return a new run of a claim at its first sentence. What comes before only sets the scene."""
     line = Timeline(config, keep_events)

@@ -10,12 +10,13 @@ from starlette.responses import Response
 
 from app.rendering.language import language
 from app.rendering.link_previews import card
+from app.rendering.navigation import tab_address
 from app.rendering.render import render
 from app.rendering.scripts import lenses_of, modules_of
 from app.rooms.record import Record
 from app.rooms.tempo import is_news
 from app.sim.expectations import end_of
-from app.sim.show_me import Claim, at_first_sentence, claim_called, claims
+from app.sim.show_me import Claim, at_first_sentence, claim_after, claim_called, claims
 from app.sim.timeline import Timeline, origin_view, plain_view
 from app.sim.trace import encode
 from app.texts import texts_of
@@ -66,13 +67,23 @@ def claim_page(request: Request, name: str) -> Response:
         request, "show-me.html", room_id="", title=title, modules=modules,
         then=modules.later_addresses(request.app.state.settings.sources, *AROUND),
         first=" ".join(lenses), lenses=" ".join(lenses), texts=texts_of(lenses),
-        begin=texts_of(lenses, "picture"), sentence=sentence, recording=recording_of(claim),
+        begin=texts_of(lenses, "picture"), sentence=sentence,
+        recording=recording_of(claim, tab_address(request, claim.tab)),
         card=card(request, "scenario", name, title, scenario.summary[lang]),
     )  # fmt: skip
 
 
+def ways_on(claim: Claim, live: str) -> dict[str, object]:
+    """Return what the claim's end offers (`WaysOn` in static/js/room/claims/ending.js). `live` is the path of
+    the live cluster at the claim's tab."""
+    after = claim_after(claim)
+    if after is None:
+        return {"live": live}
+    return {"next": {"title": dict(after.scenario.title), "path": after.address}, "live": live}
+
+
 @cache
-def recording_of(claim: Claim) -> str:
+def recording_of(claim: Claim, live: str = "/live") -> str:
     """Return the claim's room and recorded run as JSON that is safe inside a script element. It has the type
     `Begun` of static/js/core/program/begun.js, and opens at the claim's first sentence."""
     config = claim.scenario.config
@@ -87,6 +98,7 @@ def recording_of(claim: Claim) -> str:
         "make": {"scenario": claim.name},
         "room": record.describe(record.tree.current, mine=True),
         "picture": "tree" if claim.tab == "znodes" else "",
+        "waysOn": ways_on(claim, live),
         "speed": config.speed,
         "base": origin_view(config),
         "run": {"view": view, "events": events, "now": line.time, "silentUntil": opening.time},

@@ -457,6 +457,7 @@
  * @property {(service: string, picture: string) => boolean} [takesTab] whether the page uses a press on that tab, in place of showing it
  * @property {(servers: number) => boolean} [takesSize] the same for a number of servers, in place of opening its room
  * @property {(name: string) => boolean} [takesClaim] the same for a claim of *Show me…*, in place of opening its page
+ * @property {import('./room/claims/ending.js').WaysOn} [waysOn] what a claim's page offers at its end
  * @property {(kind: string, id: string) => boolean} [takesPick] whether the page uses a click on that object, in place of its menu
  * @property {() => boolean} [asksForNode] whether a click on a node answers a question, in a class
  * @property {Record<string, string>} [players] who plays each node, in a class

@@ -8,7 +8,8 @@ import {ask, connect, lend} from '../../core/server.js';
 
 /** @import {Ctx} from '../../types.js' */
 /** @import {Begun, Run} from '../../core/program/begun.js' */
-/** `base` is the view before the first event. @typedef {Begun & {run: Run, base: object, picture: string}} Recording */
+/** `base` is the view before the first event.
+ * @typedef {Begun & {run: Run, base: object, picture: string, waysOn: import('./ending.js').WaysOn}} Recording */
 
 /** The placeholder room id while the page only plays a recording. app/web/show_me.py has the same constant. */
 const RECORDED = 'recorded';
@@ -69,5 +70,6 @@ class RecordedRoom {
 export function playRecording(ctx, json) {
   /** @type {Recording} */ const recording = JSON.parse(json);
   ctx.showing.picture = recording.picture;
+  ctx.waysOn = recording.waysOn;
   if (!ctx.page?.room) lend(new RecordedRoom(ctx, recording));
 }

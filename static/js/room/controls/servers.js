@@ -2,7 +2,6 @@
  * room. Choosing the default number opens the shared live room. */
 
 import {BASE} from '../../core/base.js';
-import {isClaim} from '../../core/claims.js';
 import {button, h, hide, set, text} from '../../core/dom.js';
 import {makeRoom} from '../../core/rooms.js';
 import {hasAllTabs} from '../views/lens-tabs.js';
@@ -22,8 +21,8 @@ export const liveServiceOf = ({lens}) => (lens.service === 'zab' ? 'zookeeper' :
 /** Opens a room with this number of servers, at the tabs that are shown now. @param {Ctx} ctx @param {number} servers */
 async function openSize(ctx, servers) {
   const {showing, store} = ctx;
-  const isBack = servers === USUAL_SIZE && store.room.id !== LIVE;
-  const url = new URL(isBack ? `${BASE}/live` : await makeRoom({servers}), document.baseURI);
+  const isLive = servers === USUAL_SIZE && store.room.id !== LIVE;
+  const url = new URL(isLive ? `${BASE}/live` : await makeRoom({servers}), document.baseURI);
   const show = showing.pair ? showing.names.join() : liveServiceOf(ctx);
   url.search = `?show=${show}${showing.picture ? `&picture=${showing.picture}` : ''}`;
   location.assign(url);
@@ -38,17 +37,11 @@ class Servers {
     const attributes = {class: 'servers', role: 'group', 'aria-labelledby': 'servers-label'};
     this.root = h('div', attributes, [this.label, ...this.buttons]);
     this.isOpening = false;
-    this.back = this.buttons[SIZES.indexOf(USUAL_SIZE)].appendChild(h('small'));
   }
 
   /** The room's number of servers, or 0 if the room does not run all the protocols of the live room. */
   get size() {
     return hasAllTabs(this.ctx) ? (this.ctx.store.room.config.nodes?.length ?? 0) : 0;
-  }
-
-  /** Whether choosing the default number of servers would leave this room for the shared live room. */
-  get leadsBack() {
-    return this.size !== USUAL_SIZE && this.ctx.store.room.id !== LIVE;
   }
 
   /** @param {number} servers */
@@ -63,15 +56,12 @@ class Servers {
   }
 
   draw() {
-    const {ctx, size, leadsBack} = this;
+    const {ctx, size} = this;
     const {t} = ctx.i18n;
-    hide(this.root, !(size || isClaim(ctx.store)) || ctx.showing.ofLesson);
+    hide(this.root, !size || ctx.showing.ofLesson);
     text(this.label, t('invitation.servers'));
-    text(this.back, leadsBack ? t('invitation.servers.back.short') : '');
     for (const [i, count] of SIZES.entries()) {
-      const name = t(leadsBack && count === USUAL_SIZE ? 'invitation.servers.back' : 'invitation.servers.count', {
-        count,
-      });
+      const name = t('invitation.servers.count', {count});
       set(this.buttons[i], {'aria-pressed': count === size, 'aria-label': name, title: name});
     }
   }

@@ -5,6 +5,7 @@ import {fetchJson} from '../../core/api.js';
 import {BASE} from '../../core/base.js';
 import {claimAddress, claimOnStage} from '../../core/claims.js';
 import {button, h, replace} from '../../core/dom.js';
+import {wayBack} from '../claims/ending.js';
 
 /** @import {Ctx} from '../../types.js' */
 /** @import {Claim} from '../../core/claims.js' */
@@ -38,8 +39,8 @@ async function fetchClaims(root, ctx) {
   ctx.playhead.changed({all: true});
 }
 
-/** Draws the open menu: first the tab's demonstrations (claims), then `entries`. The elements are rebuilt only when
- * their content changes, so that keyboard focus is not lost.
+/** Draws the open menu: in a claim the way back, then the tab's claims, then `entries`. The elements are rebuilt only
+ * when their content changes, so that keyboard focus is not lost.
  * @param {HTMLElement} root @param {Ctx} ctx @param {Entry[]} entries */
 export function drawEntries(root, ctx, entries) {
   if (!root.closest('[open]')) return;
@@ -50,9 +51,12 @@ export function drawEntries(root, ctx, entries) {
   const claims = fetched.claims.filter(it => it.tab === tab);
   const note = (/** @type {string} */ key) => h('p', {class: 'entries-note'}, [i18n.t(key)]);
   const list = (/** @type {HTMLElement[]} */ items) => (items.length ? [h('ul', {class: 'entries'}, items)] : []);
+  const href = wayBack(ctx);
+  const back = () => h('li', {}, [h('a', {class: 'entry to-live', href}, wordsOf(i18n.t('invitation.row.show.live')))]);
   replace(root, JSON.stringify([entries, state, tab, i18n.lang(), claimOnStage(ctx.store)]), () => {
     if (state === 'asked') return [note('invitation.row.show.loading')]; // or the entries would move under the pointer
     return [
+      ...list(href ? [back()] : []),
       ...(state === 'failed' ? [note('invitation.row.show.failed')] : []),
       ...list(claims.map(it => itemOfClaim(ctx, it))),
       ...(claims.length && entries.length ? [note('invitation.row.show.here')] : []),
