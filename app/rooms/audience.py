@@ -75,7 +75,7 @@ class Audience:
         viewer = Viewer(f"v{next(self._numbers)}", lang, send, self.resync, self._barrier)
         viewer.proved, viewer.seat = trusted or hello.token is not None, seat
         viewer.page, viewer.drives = hello.page, self._may_drive(viewer)
-        viewer.described_services = hello.services
+        viewer.described_services, viewer.wants_lead = hello.services, hello.leads
         viewer.author = author_of(hello.tab) or f"{self._instance}-{viewer.id}"
         if hello.page:  # or background work would begin before its `show`, and end with it
             viewer.background = False
@@ -88,6 +88,7 @@ class Audience:
         branch.wake()
         self.viewers[viewer.id] = viewer
         missed = self._missed_events(branch, resume)
+        branch.watchers[viewer.id] = viewer
         more: dict[str, Any] = {"tab": new_tab} if new_tab else {}
         if hello.actions:
             viewer.actions = (branch.id, self.actions_of(viewer))
@@ -95,7 +96,6 @@ class Audience:
         viewer.push(self._welcome(viewer, branch, missed is None, more))
         if missed is not None:
             viewer.push(missed)
-        branch.watchers[viewer.id] = viewer
         self._touch()
         self.on_joined()
         return viewer

@@ -71,6 +71,12 @@ class Branch:
         self.speed: float = parent.speed if parent else _limit_speed(timeline.base_speed)
         self.tempo = Tempo()
         self.story: Story | None = None
+        self.leaders: tuple[str, ...] = ()
+        """The viewers whose pages move its time. Without any it is *free*, and runs by itself."""
+        self.serves_clients = False
+        """Whether real clients need its time to pass."""
+        self.awaited_seconds = 0.0
+        """The wall time for which viewers have waited for the next report of whoever leads."""
         self.actions: Actions = inherited(parent.actions, fork_seq) if parent else ()
         self.owner = ""
         """The tab that is on this copy, also while it has no connection."""
@@ -178,8 +184,8 @@ class Branch:
     def advance(self, wall_seconds: float, max_events: int, at_least: float = SLOWEST) -> list[Event]:
         """Virtual time goes on by what the wall clock did; what a busy tick could not do is not owed."""
         self.last_used, self.arrangement = time.monotonic(), None
-        self._end_story_if_over(wall_seconds)
-        if self.is_held and not self.has_outrun_story:
+        self._wait_for_leader(wall_seconds)
+        if self.leaders or (self.is_held and not self.has_outrun_story):
             return self.timeline.advance(self.timeline.time, max_events)
         if self.tempo.count(wall_seconds):
             self.show_transport()
@@ -190,26 +196,53 @@ class Branch:
         whole = int(exact)
         events = self.timeline.advance(before + whole, max_events=max_events)
         self._owed = exact - whole if self.timeline.time == before + whole else 0.0
-        if self.story is not None and self.story.is_outdated_by(events):
-            self.tell(None)
         if speed > self.speed:
             self.note_skipped(self.timeline.time - before, wall_seconds)
         return events
 
-    def _end_story_if_over(self, wall_seconds: float) -> None:
-        """Count the wall time of a tick, and end a story whose driver is gone, silent or no longer drives."""
-        story = self.story
-        if story is None:
-            return
-        teller = self.watchers.get(story.teller)
-        has_left = teller is None and not story.holds and not story.is_at_answer  # it outlasts a reload
-        needs_controls = not (self.private or story.is_class or story.by_student)  # a class's lead goes on
-        has_lost_controls = teller is not None and needs_controls and not teller.drives
-        is_over = story.holds and story.has_expired(wall_seconds, self.watchers.values())
-        if is_over and story.is_at_answer:
-            self.tell(dataclasses.replace(story, holds=False, is_behind=False, awaited_seconds=0.0))
-        elif has_left or has_lost_controls or is_over:
+    def _find_leaders(self) -> tuple[str, ...]:
+        must_run = self.serves_clients or self.has_outrun_story or self.tempo.experiment is not None
+        if must_run or not self.has_usual_speed or not self.cluster.is_cheap_to_copy:
+            return ()
+        return tuple(viewer.id for viewer in self.watchers.values() if viewer.may_lead)
+
+    def update_leaders(self) -> None:
+        if self._find_leaders() != self.leaders:
+            self.show_transport()
+
+    @property
+    def is_alone_with_leader(self) -> bool:
+        """Whether nobody waits for anybody here, so that it needs no ticks."""
+        is_own_story = self.story is None or self.story.teller in self.leaders
+        return len(self.watchers) == len(self.leaders) == 1 and is_own_story
+
+    def _wait_for_leader(self, wall_seconds: float) -> None:
+        """Count the wall time of a tick, and go on without a driver who is gone or silent."""
+        if self.story is not None and self._has_lost_teller(self.story):
             self.tell(None)
+        story = self.story if self.is_held else None
+        awaited = {story.teller} if story else set(self.leaders)
+        if awaited and self.watchers.keys() - awaited and not (story and story.is_class):
+            self.awaited_seconds += wall_seconds
+        if self.awaited_seconds <= ABSENCE_SECONDS:
+            return
+        for name in awaited & self.watchers.keys():
+            self.watchers[name].is_away = True
+        if story is not None:
+            self.tell(
+                dataclasses.replace(story, holds=False, is_behind=False) if story.is_at_answer else None
+            )
+        self.awaited_seconds = 0.0
+        self.update_leaders()
+
+    def _has_lost_teller(self, story: Story) -> bool:
+        """Return whether its teller no longer drives, or has left its last sentence and is not back."""
+        if teller := self.watchers.get(story.teller):
+            return not (teller.drives or self.private or story.is_class or story.by_student)
+        is_back = story.disconnect and any(
+            it.author == story.disconnect.author for it in self.watchers.values()
+        )
+        return not (story.holds or story.is_at_answer or is_back)
 
     def outrun_story(self) -> None:
         """Let the clock run on without the story, which goes on in the past."""
@@ -224,7 +257,7 @@ class Branch:
         self.watchers.pop(viewer.id, None)
         self.last_used = time.monotonic()
         if self.story is not None and self.story.teller == viewer.id:
-            self.story.disconnect = Disconnect(viewer.page, self.last_used)
+            self.story.disconnect = Disconnect(viewer.page, viewer.author, self.last_used)
 
     def end_abandoned_story(self, newcomer: Viewer) -> None:
         """Count the whole absence of a story's driver against it when somebody else comes, because an empty
@@ -234,8 +267,8 @@ class Branch:
             return
         if newcomer.page and newcomer.page == story.disconnect.page:
             return
-        story.awaited_seconds = max(story.awaited_seconds, time.monotonic() - story.disconnect.wall_time)
-        if story.awaited_seconds > ABSENCE_SECONDS:
+        self.awaited_seconds = max(self.awaited_seconds, time.monotonic() - story.disconnect.wall_time)
+        if self.awaited_seconds > ABSENCE_SECONDS:
             self.tell(None)
 
     @property
@@ -249,7 +282,7 @@ class Branch:
     def tell(self, story: Story | None) -> None:
         """Put that story in the place of the present one, and say so to all who watch."""
         if story is not self.story:
-            self.story = story
+            self.story, self.awaited_seconds = story, 0.0
             self.catch_up()
             self.show_transport()
 
@@ -357,6 +390,9 @@ class Branch:
         state |= failed | experiment | ({"repair": self.repair} if self.repair else {}) | story
         if self.rests:
             state["rests"] = True
+        self.leaders = self._find_leaders()
+        if self.leaders:
+            state["leaders"] = self.leaders
         if self.arrangement is not None and not self.playing:
             state["arrangement"] = self.arrangement
         return state | ({"undoFloor": self.undo_floor} if self.undo_floor else {})

@@ -33,7 +33,7 @@ class Branching:
         return self.record.tree
 
     def undo(self, viewer: Viewer, at: wire.At, request: wire.Undo) -> dict[str, Any]:
-        """Go back to a moment, where time stands. The branch that is left is deleted unless it is needed."""
+        """Go back to a moment. The branch that is left is deleted unless it is needed."""
         left = self.audience.branch_shown_to(viewer)
         if at.seq < left.undo_floor:  # that would take back what somebody else has done
             raise Refused("not-yours-to-undo")
@@ -47,7 +47,7 @@ class Branching:
             if frees
             else self.fork(at, left.private, viewer)
         )
-        branch.arrange(request.marks)
+        branch.arrangement, branch.playing = request.marks, request.marks is None
         done = self.enter(branch, viewer)  # pages take the new branch's past from its parent
         if frees:
             self.tree.remove(left)

@@ -50,8 +50,10 @@ class Clock:
 
     def may_be_held(self, branch: Branch) -> bool:
         """Return whether a branch can wait for a story, and a copy of it can tell its future."""
-        has_clients = branch is self._tree.current and any(clients.are_present for clients in self.external)
-        return branch.cluster.is_cheap_to_copy and not has_clients
+        return branch.cluster.is_cheap_to_copy and not self._has_clients_on(branch)
+
+    def _has_clients_on(self, branch: Branch) -> bool:
+        return branch is self._tree.current and any(clients.are_present for clients in self.external)
 
     @property
     def is_waited_for(self) -> bool:
@@ -68,7 +70,10 @@ class Clock:
         viewers later."""
         least = COPY_TICK_SECONDS if len(self._tree) > MANY_BRANCHES else 0.0
         for branch in self._tree:
-            if self.is_running(branch):
+            if not branch.private:
+                branch.serves_clients = self._has_clients_on(branch) or self._needs_real_time(branch)
+                branch.update_leaders()
+            if not branch.is_alone_with_leader and self.is_running(branch):
                 branch.due_seconds += wall_seconds
                 if branch.due_seconds >= least or not branch.private:
                     seconds, branch.due_seconds = branch.due_seconds, 0.0
@@ -77,6 +82,8 @@ class Clock:
     def tick_for_clients(self, wall_seconds: float) -> None:
         """Advance only the room's branch, and only while external clients wait for it."""
         if self.is_waited_for:
+            self._tree.current.serves_clients = True
+            self._tree.current.update_leaders()
             self._advance(self._tree.current, wall_seconds, show=True)
 
     def leap(self) -> bool:
@@ -96,14 +103,20 @@ class Clock:
         if time >= branch.timeline.time:
             self._run(branch, lambda: branch.timeline.advance(time, max_events), show=True)
 
-    def _advance(self, branch: Branch, wall_seconds: float, show: bool) -> None:
+    def _needs_real_time(self, branch: Branch) -> bool:
         """Slow motion is for viewers of messages: without any, or while a client connects, external clients
         get real time. A speed that somebody has chosen holds for viewers of the tree too."""
-        used = branch is self._tree.current and self.has_clients
+        if branch is not self._tree.current or not self.has_clients:
+            return False
         is_unwatched = all(viewer.picture and branch.has_usual_speed for viewer in branch.watchers.values())
         may_race = is_unwatched and not _is_far_ahead_of_class(branch)
-        hurried = used and (may_race or any(clients.is_connecting for clients in self.external))
-        limit, at_least = self._settings.events_per_tick, REALTIME if hurried else SLOWEST
+        return may_race or any(clients.is_connecting for clients in self.external)
+
+    def _advance(self, branch: Branch, wall_seconds: float, show: bool) -> None:
+        limit, at_least = (
+            self._settings.events_per_tick,
+            REALTIME if self._needs_real_time(branch) else SLOWEST,
+        )
         self._run(branch, lambda: branch.advance(wall_seconds, limit, at_least), show)
 
     def _run(self, branch: Branch, go: Callable[[], list[Event]], show: bool) -> None:
@@ -115,6 +128,8 @@ class Clock:
             branch.failed = {lang: fault.message(lang) for lang in LANGS} if fault else True
             self._stop(branch)
             return
+        if branch.story is not None and branch.story.is_outdated_by(events):
+            branch.tell(None)
         self._publish(branch, events, show)
         if branch.messages > self._settings.max_messages:
             self._stop(branch)

@@ -80,14 +80,20 @@ class Loads:
         """Stop or continue the loads. One that somebody has set to another interval is left alone."""
         self._cooldown.tick(self._tree.current, wall_seconds)
         for branch in self._tree:
-            if branch.is_held or not (branch.watchers or (branch is self._tree.current and branch.playing)):
-                continue
-            if not branch.wants_background:
-                self._quieten(branch)
-            elif branch is self._tree.current and self._cooldown.is_active:
-                self._stop(branch)
-            elif self._has_begun(branch):
-                self._continue(branch)
+            if (
+                not (branch.private and branch.leaders) or branch.wants_background
+            ):  # else its requests do this
+                self.adjust(branch)
+
+    def adjust(self, branch: Branch) -> None:
+        if branch.is_held or not (branch.watchers or (branch is self._tree.current and branch.playing)):
+            return
+        if not branch.wants_background:
+            self._quieten(branch)
+        elif branch is self._tree.current and self._cooldown.is_active:
+            self._stop(branch)
+        elif self._has_begun(branch):
+            self._continue(branch)
 
     def _has_begun(self, branch: Branch) -> bool:
         return branch.timeline.sim.next_step == len(branch.timeline.config.script)

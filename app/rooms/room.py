@@ -6,11 +6,10 @@ import logging
 from collections.abc import Callable
 from contextlib import suppress
 from time import monotonic
-from typing import Any, Literal
+from typing import Any
 
 from app.rooms import wire
-from app.rooms.actions import Action, Left, author_of, count_shared, with_origin
-from app.rooms.arrangement import execute_all
+from app.rooms.actions import Left, author_of, count_shared, with_origin
 from app.rooms.audience import Audience
 from app.rooms.branch import Branch
 from app.rooms.branching import Branching
@@ -18,6 +17,7 @@ from app.rooms.bucket import Bucket
 from app.rooms.clock import Clock
 from app.rooms.demos import CopyDemos, Demos
 from app.rooms.departures import Departures
+from app.rooms.execution import ANSWER_SECONDS, Execution
 from app.rooms.gate import Gate
 from app.rooms.loads import Loads, has_live_script
 from app.rooms.metrics import Metrics
@@ -26,15 +26,13 @@ from app.rooms.record import Record
 from app.rooms.renewal import Renewal
 from app.rooms.repairs import Repairs
 from app.rooms.resting import AWAKE_SECONDS, Resting
-from app.rooms.run_to_answer import run_to_answer
-from app.rooms.story import Story
 from app.rooms.story_control import StoryControl
 from app.rooms.tempo import Experiment
 from app.rooms.viewer import Send, Viewer
 from app.rooms.write_barrier import WriteBarrier
 from app.settings import Settings
-from app.sim.commands import Command, OnMessage, Request, SetSpeed, Tell
-from app.sim.errors import Refused, find
+from app.sim.commands import Command, Tell
+from app.sim.errors import Refused
 from app.sim.grammar import parse
 from app.sim.timeline import Journal
 from app.sim.trace import Event
@@ -49,8 +47,6 @@ MOST_SETTLING = 5_000
 """Events in that time."""
 WILL_US = 100_000
 """Virtual time in which an order goes through a leader and reaches the others."""
-ANSWER_SECONDS = 0.6
-"""The wall time in which viewers are shown the way to an answer that the room has run on to."""
 
 
 class Room:
@@ -76,6 +72,10 @@ class Room:
         self.stories = StoryControl(record, self.clock, self.audience, permanent)
         self.branching = Branching(record, self.audience, self.clock, settings, self.keep)
         self.repairs = Repairs(self.branching, self.external_command) if permanent else None
+        self.execution = Execution(
+            self.tree, self.audience, self.branching, self.demos, self.copy_demos, self.repairs, metrics,
+            self._publish,
+        )  # fmt: skip
         self.departures = Departures(self.branching)
         self.resting = Resting(self.tree, self.audience, self.clock)
         self.renewal = Renewal(record, self.resting, self.branching) if permanent else None
@@ -167,7 +167,7 @@ class Room:
         for viewer in due:
             for command, text in viewer.will:
                 with suppress(Refused):
-                    self._command(command, text, None, viewer)
+                    self.execution.execute(command, text, None, viewer)
         if any(isinstance(command, Tell) for viewer in due for command, _ in viewer.will):
             self._run_on(self.tree.current)
         if due:
@@ -247,14 +247,33 @@ class Room:
         """Execute what a message asks for and return the fields of its `ok`. Raises Refused when that is not
         possible, and then nothing has changed."""
         self.record.touch()
+        is_attention = not isinstance(request, wire.Tell | wire.Ahead)  # a page sends these by itself
+        viewer.is_away &= not is_attention
+        horizon = request.ahead if isinstance(request, wire.Move) else None
         try:
-            return self._answer(viewer, request)
+            if horizon is not None:
+                self.stories.check(horizon)
+            done = self._answer(viewer, request)
+            if isinstance(request, wire.Move | wire.Show):
+                self._adjust_loads(viewer)
+            return done | (self.stories.look_ahead_on_arrival(viewer, horizon) if horizon else {})
         finally:
-            self._note_story(self.audience.branch_shown_to(viewer))
-            if not isinstance(request, wire.Tell | wire.Ahead):  # a page sends these by itself
-                self.audience.branch_shown_to(viewer).wake()
-            if not isinstance(request, wire.Tell | wire.Ahead | wire.Show):  # `_publish` stores for them
+            shown = self.audience.branch_shown_to(viewer)
+            self._note_story(shown)
+            if is_attention:
+                shown.wake()
+                shown.update_leaders()
+            if is_attention and not isinstance(
+                request, wire.Show | wire.Lead
+            ):  # `_publish` stores for the rest
                 self.keep()
+
+    def _adjust_loads(self, viewer: Viewer) -> None:
+        """Do now what the next tick would do, because that would contradict a leader's look-ahead."""
+        branch = self.audience.branch_shown_to(viewer)
+        if self.loads is not None and self.audience.class_driver is None and branch.leaders:
+            self.loads.adjust(branch)
+            branch.catch_up()
 
     def _note_story(self, branch: Branch) -> None:
         """Record the origin of the last action's story."""
@@ -267,7 +286,7 @@ class Room:
 
     def _answer(self, viewer: Viewer, request: wire.Request) -> dict[str, Any]:
         is_held_back = self.audience.is_predicting and viewer.seat != "lead"
-        if is_held_back and not isinstance(request, wire.Return | wire.Show):
+        if is_held_back and not isinstance(request, wire.Return | wire.Show | wire.Lead):
             raise Refused("class-predicting")
         match request:
             case wire.Switch():
@@ -287,6 +306,9 @@ class Room:
                 viewer.picture, viewer.allows_rest = request.picture, request.rests
                 viewer.reads_until = monotonic() + AWAKE_SECONDS if request.past else 0.0
                 return {}
+            case wire.Lead():
+                viewer.wants_lead = request.leads
+                return {}
             case _:
                 if not self.stories.is_pacing_class(viewer, request):
                     self._must_drive(viewer)
@@ -300,7 +322,7 @@ class Room:
             case wire.Command():
                 return self._driver_command(viewer, request)
             case wire.Transport():
-                return self._transport(shown, request)
+                return self.execution.transport(shown, request)
             case wire.Arrange():
                 shown.arrange(request.marks)
                 return {"branch": shown.id, "seq": shown.timeline.head}
@@ -310,6 +332,7 @@ class Room:
                 viewer.will, viewer.grace = tuple((parse(text), text) for text in commands), after
                 return {}
             case wire.Ahead():
+                self._adjust_loads(viewer)
                 return self.stories.look_ahead(viewer, request)
             case wire.Tell():
                 return self.stories.tell(viewer, request)
@@ -335,17 +358,20 @@ class Room:
         first = (at.seq if at else shown.timeline.head) + 1
         done: dict[str, Any] = {}
         for one, text in earlier:
-            done["before"] = (first, self._command(one, text, at, viewer, request.hold, press=press)["seq"])
+            done["before"] = (
+                first,
+                self.execution.execute(one, text, at, viewer, request.hold, press=press)["seq"],
+            )
             at = None
         if request.after is not None and at is None:
             self.stories.skip(viewer, request.after)
         own_first = (at.seq if at else self.audience.branch_shown_to(viewer).timeline.head) + 1
-        done |= self._command(command, request.text, at, viewer, request.hold, request.also, press)
+        done |= self.execution.execute(command, request.text, at, viewer, request.hold, request.also, press)
         if request.hold and request.ahead is not None:
             self._rest_loads(self.audience.branch_shown_to(viewer))
             told = (own_first if request.after else first, done["seq"])
             done |= {"first": own_first} | self.stories.hold(viewer, request.ahead, told)
-        return done | (self._run_to_answer(command, viewer) if request.answer else {})
+        return done | (self.execution.run_to_answer(command, viewer) if request.answer else {})
 
     def _prepare_command(self, viewer: Viewer, request: wire.Command) -> None:
         """Refuse what would fail only later, and advance to the moment on the sender's screen."""
@@ -423,66 +449,9 @@ class Room:
         own branch."""
         command, text = (parse(given), given) if isinstance(given, str) else (given, str(given))
         try:
-            return self._command(command, text, at, None)
+            return self.execution.execute(command, text, at, None)
         finally:
             self.keep()
-
-    def _command(
-        self,
-        command: Command,
-        text: str,
-        at: wire.At | None,
-        viewer: Viewer | None,
-        holds: bool = False,
-        also: tuple[str, ...] | None = None,
-        press: wire.Press | None = None,
-    ) -> dict[str, Any]:
-        shown = self.audience.branch_shown_to(viewer) if viewer else self.tree.current
-        at = at and self.tree.locate(at)
-        self.metrics.commands += 1
-        if also is not None or (isinstance(command, OnMessage) and command.verb == "duplicate"):
-            self._must_not_be_crowded(shown)
-        if isinstance(command, SetSpeed) and also is None:
-            return self._set_speed(shown, command.speed)
-        if shown is self.tree.current:
-            self.demos.be_silent()
-            if self.repairs is not None and not (viewer and viewer.has_left):  # a will begins no experiment
-                self.repairs.note(viewer)
-        self.copy_demos.be_silent(shown)
-        # A command in the past begins a branch, and the old future stays. A refused one makes no branch.
-        branch = (
-            shown if at is None or self._is_now(shown, at) else self.branching.fork(at, shown.private, viewer)
-        )
-        seq, time = branch.timeline.head, branch.timeline.time
-        if also is None:
-            events = branch.timeline.execute(command, text)
-        else:
-            events = execute_all(branch, (text, *also))
-            shown.arrangement, branch.playing = None, True
-        coming = Story(viewer.id, branch.timeline.time) if holds and viewer else None
-        branch.tell(coming)  # first, or another sentence would stand over these events
-        if branch is shown:
-            self._publish(branch, events)
-        branch.note_action(viewer.author if viewer else "")
-        if viewer is not None and press is not None and events:
-            branch.record(Action(press.id, viewer.author, seq, time, press.tab, press.marks))
-            self.audience.tell_actions(branch, viewer.author)
-        if branch is not shown:
-            return self.branching.enter(branch, viewer)
-        if also is not None:
-            branch.show_transport()
-        return {"branch": branch.id, "seq": branch.timeline.head}
-
-    def _run_to_answer(self, command: Command, viewer: Viewer) -> dict[str, Any]:
-        """Run on until the client that was told to ask has its answer, unless the branch stands still."""
-        branch = self.audience.branch_shown_to(viewer)
-        if not branch.playing or not isinstance(command, Request | Tell):
-            return {}
-        before = branch.timeline.time
-        events, answered = run_to_answer(branch.timeline, command, self.config.services)
-        branch.note_skipped(branch.timeline.time - before, ANSWER_SECONDS)
-        self._publish(branch, events)
-        return {"answered": answered}
 
     def external_command(self, command: Command, text: str | None = None) -> None:
         """Execute a command that no viewer has given on the room's branch, and end its story. Viewers are
@@ -519,40 +488,3 @@ class Room:
             branch.timeline.go_on(journal, seq, time)
             self._publish(branch, branch.timeline.events(head + 1, branch.timeline.head))
         self.keep()
-
-    def _is_now(self, shown: Branch, at: wire.At) -> bool:
-        line = shown.timeline
-        if at.branch == shown.id and at.seq > line.head:
-            raise Refused("not-yet", seq=at.seq, head=line.head)
-        return at.branch == shown.id and at.seq == line.head and at.time >= line.time
-
-    def _transport(self, branch: Branch, request: wire.Transport) -> dict[str, Any]:
-        if (request.action is None) == (request.speed is None):
-            raise Refused("bad-message", detail="transport has either action or speed")
-        if request.speed is not None:
-            return self._set_speed(branch, request.speed)
-        if request.action in ("step", "rule"):
-            for service in request.services:
-                find(service, self.record.services, "service-not-here")
-            was_playing = branch.playing
-            self._publish(branch, branch.step(request.action == "rule", request.services))
-            if was_playing:
-                branch.show_transport()
-        else:
-            if request.action == "play":
-                self._must_not_be_crowded(branch)
-                branch.arrangement = None
-            branch.playing = request.action == "play"
-            branch.show_transport()
-        return {"branch": branch.id, "seq": branch.timeline.head}
-
-    def _must_not_be_crowded(self, branch: Branch) -> None:
-        """Refuse to go on where too many messages are in flight: held ones, or copies of copies, could
-        otherwise grow without end."""
-        if branch.messages > self.settings.max_messages:
-            raise Refused("too-many-messages", count=branch.messages, limit=self.settings.max_messages)
-
-    def _set_speed(self, branch: Branch, speed: float | Literal["max"]) -> dict[str, Any]:
-        branch.set_speed(speed)
-        branch.show_transport()
-        return {"branch": branch.id, "seq": branch.timeline.head}

@@ -19,7 +19,6 @@ from app.rooms import wire
 from app.rooms.calm import advance_until_calm, is_silent, may_become_calm
 from app.rooms.settling import settling_time
 from app.rooms.tempo import election_marks, is_news
-from app.rooms.viewer import Viewer
 from app.sim.errors import Refused
 from app.sim.events import Sent
 from app.sim.simulation import Simulation
@@ -33,14 +32,15 @@ MOST_EVENTS_AHEAD = 15_000
 MAX_SKIP_US = 1_000_000
 """How far a branch skips to the moment that a command waits for."""
 ABSENCE_SECONDS = 19.0
-"""How long other viewers wait for a driver from whom nothing comes, except in a class."""
+"""How long other viewers wait for a driver from whom nothing comes, except for a class's story."""
 
 
 @dataclass(frozen=True)
 class Disconnect:
-    """Which page has left in mid-story, and when."""
+    """Which page and tab have left in mid-story, and when."""
 
     page: str
+    author: str
     wall_time: float
 
 
@@ -62,8 +62,6 @@ class Story:
     is_class: bool = False
     """Whether its driver leads a class, and so may hold it for any time."""
     disconnect: Disconnect | None = None
-    awaited_seconds: float = 0.0
-    """The wall time for which other viewers have waited since the driver's last message."""
     by_student: bool = False
     """Whether a student has begun it for a class, so that the lead's page should take it over."""
     is_behind: bool = False
@@ -75,12 +73,6 @@ class Story:
         """Whether the story's last sentence is on screen, and says whether a write has survived."""
         is_at_end = 0 < len(self.steps) == self.count and self.position in (None, self.count - 1)
         return is_at_end and any("ending" in beat.params for beat in self.steps[-1].beats.values())
-
-    def has_expired(self, wall_seconds: float, viewers: Collection[Viewer]) -> bool:
-        """Count the wall time of a tick. Return whether the story may hold the clock no longer."""
-        if any(viewer.id != self.teller for viewer in viewers) and not self.is_class:
-            self.awaited_seconds += wall_seconds
-        return self.awaited_seconds > ABSENCE_SECONDS
 
     def is_outdated_by(self, events: list[Event]) -> bool:
         """Return whether the last sentence of a story that has ended may be false after these events. It
@@ -146,10 +138,12 @@ def look_ahead(
     is_whole = is_calm and is_silent(future, services, end)  # the rest of the span has none of their events
     coming = future.take()
     events = [event for event in (*given, *coming) if not event.service or event.service in services]
+    news = next((event for event in reversed(events) if is_news(event, services)), None)
     return {
         "seq": line.head,
         "now": end if is_whole else future.now,
         "events": Raw(encode_events(events)),
-        "news": any(is_news(event, services) for event in events),
+        "news": news is not None,
+        "newsUntil": news.time if news else 0,
         "settled": settling_time(line.time, line.head, coming),
     } | ({"calmUntil": end} if is_calm else {})

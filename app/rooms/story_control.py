@@ -37,9 +37,9 @@ class StoryControl:
         return is_pacing and self._leads_class(viewer) and viewer.host is None
 
     def reach(self, viewer: Viewer, seen: wire.At) -> None:
-        """Advance to the moment on a viewer's screen, if the branch follows that viewer's story."""
+        """Advance to the moment on a viewer's screen, if the branch follows that viewer."""
         branch = self._audience.branch_shown_to(viewer)
-        if seen.branch == branch.id and _is_held_by(branch, viewer.id):
+        if seen.branch == branch.id and _follows(branch, viewer):
             self._follow(branch, seen.time)
 
     def skip(self, viewer: Viewer, wanted: wire.Sending) -> None:
@@ -63,6 +63,11 @@ class StoryControl:
         is_class = self._leads_class(viewer)
         branch.tell(Story(viewer.id, line.time, origin=origin, is_class=is_class, is_behind=is_behind))
         return {"ahead": future} if future else {}
+
+    def look_ahead_on_arrival(self, viewer: Viewer, horizon: wire.Horizon) -> dict[str, Any]:
+        """Return the fields that the answer gains for a viewer who has just come to another branch."""
+        branch = self._audience.branch_shown_to(viewer)
+        return {"ahead": self._future(branch, horizon)} if viewer.id in branch.leaders else {}
 
     def cancel_unbegun(self, viewer: Viewer) -> None:
         """Let go of the clock if the viewer's press has taken it, and was then refused halfway."""
@@ -113,8 +118,9 @@ class StoryControl:
         )  # fmt: skip
 
     def _follow(self, branch: Branch, time: int) -> None:
-        if branch.story is not None:
-            branch.story.until, branch.story.awaited_seconds = time, 0.0
+        branch.awaited_seconds = 0.0
+        if branch.story is not None and branch.story.holds:
+            branch.story.until = time
         self._clock.run_to(branch, min(time, branch.timeline.time + wire.MAX_SPAN_US), MOST_EVENTS_AHEAD)
 
     def _future(self, branch: Branch, horizon: wire.Horizon | wire.Ahead) -> dict[str, Any]:
@@ -148,6 +154,10 @@ def _is_held_by(branch: Branch, viewer_id: str) -> bool:
     return branch.is_held and branch.story is not None and branch.story.teller == viewer_id
 
 
+def _follows(branch: Branch, viewer: Viewer) -> bool:
+    return _is_held_by(branch, viewer.id) if branch.is_held else viewer.id in branch.leaders
+
+
 def _is_overtaken(branch: Branch, viewer: Viewer, request: wire.Tell) -> bool:
     """Return whether a command has come since the sender looked ahead, the clock is not the sender's, or the
     story belongs to another branch."""
@@ -155,6 +165,6 @@ def _is_overtaken(branch: Branch, viewer: Viewer, request: wire.Tell) -> bool:
         return True
     journal = branch.timeline.journal
     is_free = not branch.is_held and not request.keep
-    may_hold = is_free or _is_held_by(branch, viewer.id) or _is_held_by(branch, request.resumes)
+    may_hold = is_free or _follows(branch, viewer) or _is_held_by(branch, request.resumes)
     has_command = bool(journal) and journal[-1][0] >= request.after
     return not may_hold or (has_command and not branch.has_outrun_story)  # others than clients would end it

@@ -45,6 +45,9 @@ class Viewer:
         self.drives = False
         self.proved = False
         """It drives unless a class is held in the room."""
+        self.wants_lead = False
+        self.is_away = False
+        """Whether others have waited in vain for it, so that it leads nothing until it shows attention."""
         self.seat = ""
         """In that class: `lead`, or a student's."""
         self.private: str | None = None
@@ -76,6 +79,12 @@ class Viewer:
         self._catching_up: asyncio.Task[None] | None = None
         self._held: tuple[list[str], str] | None = None
         """While the room's gate is closed: what waits to be sent, and `config_text` from before."""
+
+    @property
+    def may_lead(self) -> bool:
+        """Whether its branch is to wait for it. A student who drives a class's branch sets no pace."""
+        drives = self.private is not None or (self.drives and self.seat in ("", "lead"))
+        return self.wants_lead and drives and self.host is None and not self.is_away
 
     def push(self, text: str) -> None:
         if self._held is not None:

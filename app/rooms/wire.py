@@ -48,6 +48,8 @@ class Hello(msgspec.Struct, tag="hello", forbid_unknown_fields=True):
     """Whether the page is sent its tab's actions, and shown its tab's copy without naming it."""
     replaces: Name = ""
     """The `page` that this tab had before it was loaded again."""
+    leads: bool = False
+    """Whether a branch that the sender drives stands still until the sender reports a later time."""
 
 
 class Horizon(msgspec.Struct, forbid_unknown_fields=True):
@@ -128,11 +130,19 @@ class Arrange(msgspec.Struct, tag="arrange", forbid_unknown_fields=True):
     """A list pauses the branch. None ends the arrangement."""
 
 
-class Undo(msgspec.Struct, tag="undo", forbid_unknown_fields=True):
+class Move(msgspec.Struct, forbid_unknown_fields=True, kw_only=True):
+    """A request that takes its sender to another branch."""
+
+    ahead: Horizon | None = None
+    """The look-ahead that the answer is to carry, if the sender leads there."""
+
+
+class Undo(Move, tag="undo"):
     id: Id
     action: Name
     """The id of the sender's last action."""
-    marks: Marks = ()
+    marks: Marks | None = ()
+    """With None, time runs on."""
     careful: bool = False
     """As in a command."""
 
@@ -144,27 +154,27 @@ class Transport(msgspec.Struct, tag="transport", forbid_unknown_fields=True):
     services: Annotated[tuple[Name, ...], msgspec.Meta(max_length=24)] = ()
 
 
-class Switch(msgspec.Struct, tag="switch", forbid_unknown_fields=True):
+class Switch(Move, tag="switch"):
     id: Id
     branch: Name
     careful: bool = False
     """As in a command."""
 
 
-class Fork(msgspec.Struct, tag="fork", forbid_unknown_fields=True):
+class Fork(Move, tag="fork"):
     id: Id
     at: At | None = None
     private: bool = True
 
 
-class Return(msgspec.Struct, tag="return", forbid_unknown_fields=True):
+class Return(Move, tag="return"):
     id: Id
     keep: bool = False
     """Whether the copy waits, as after a lost connection, so that Undo can return to it."""
     action: Press | None = None
 
 
-class StartOver(msgspec.Struct, tag="start-over", forbid_unknown_fields=True):
+class StartOver(Move, tag="start-over"):
     id: Id
     everybody: bool = False
     """Whether a driver resets the room itself, although others use it."""
@@ -192,6 +202,12 @@ class Show(msgspec.Struct, tag="show", forbid_unknown_fields=True):
     """Whether the branch may rest and be renewed. The sender repeats `show` while somebody attends to it."""
     past: bool = False
     """Whether the sender reads or shares an earlier moment, which a renewal could discard."""
+
+
+class Lead(msgspec.Struct, tag="lead", forbid_unknown_fields=True):
+    id: Id
+    leads: bool
+    """As in `hello`."""
 
 
 class Experiment(msgspec.Struct, tag="experiment", forbid_unknown_fields=True):
@@ -318,7 +334,7 @@ class Tell(msgspec.Struct, tag="tell", forbid_unknown_fields=True):
 
 
 DriverRequest = Command | Transport | Will | Experiment | Ahead | Tell | Arrange | Adopt
-Request = DriverRequest | Undo | Switch | Fork | Return | StartOver | Show
+Request = DriverRequest | Undo | Switch | Fork | Return | StartOver | Show | Lead
 _decoder: msgspec.json.Decoder[Hello | Request] = msgspec.json.Decoder(Hello | Request)
 _encoder = msgspec.json.Encoder()
 

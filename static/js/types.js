@@ -146,7 +146,7 @@
 
 /** @typedef {{playing: boolean, speed: number, max?: boolean, now: number, experiment?: [number, number], failed?: string, repair?: number,
  *   story?: import('./figure/story/types.js').RoomStory|null, arrangement?: import('./core/wire.js').Mark[],
- *   undoFloor?: number, rests?: boolean}} Transport */
+ *   undoFloor?: number, rests?: boolean, leaders?: string[]}} Transport */
 /** @typedef {{id: string, role: 'driver'|'viewer'}} You */
 /** @typedef {{viewers: number, driving: boolean, inClass?: boolean}} People */
 /** @typedef {{seq: number, time: number, mark: string, node: string, service: string}} Mark */

@@ -9,6 +9,7 @@ import {Selection} from '../../static/js/core/selection.js';
 import {Showing} from '../../static/js/core/showing.js';
 import {Caption} from '../../static/js/figure/caption.js';
 import {addHands} from '../../static/js/room/hands/actions.js';
+import {offerToLead} from '../../static/js/room/leading.js';
 import {mountInvitations} from '../../static/js/room/views/invitations.js';
 
 /** @param {any} ctx @param {string} token @param {(words: string) => void} notice */
@@ -20,6 +21,7 @@ export function mountParts(ctx, token, notice) {
   ctx.selection = new Selection();
   Object.assign(ctx, opening());
   ctx.actions.notice = notice;
+  offerToLead(ctx);
   if ((document.body.dataset.seat || 'lead') === 'lead') addHands(ctx);
   playhead.transport = (action, value) =>
     ctx.connection

@@ -22,9 +22,7 @@ export class Activity {
 
   /** @returns {import('../figure/story/session.js').State['name']} */
   get name() {
-    return this.presses || this.playhead.roomPlayer?.isPreparing
-      ? 'waiting'
-      : (this.playhead.roomPlayer?.session.name ?? this.beforePlayer());
+    return this.presses ? 'waiting' : (this.playhead.roomPlayer?.session.name ?? this.beforePlayer());
   }
 
   /** While the page waits, its picture stands, and its last sentence stays. */

@@ -20,8 +20,9 @@ const TAB_KEY = 'quorumscope.tab';
 const LEFT_PAGE_KEY = 'quorumscope.left-page.';
 const FIRST_WAIT = 500;
 const LONGEST_WAIT = 10000;
-/** A server that owes this page a message is said to stall after this time. */
+/** A server that owes this page a message is said to stall after this time, beyond the line's round trip. */
 const STALL_MS = 1200;
+const MAX_ROUND_TRIP_MS = 3000;
 /** So many sockets must fail to open before it is believed that the network lets none through. */
 const TRIES = 3;
 /** When a connection is neither accepted nor refused within this time, the other way is tried beside it. */
@@ -32,7 +33,7 @@ let plain = null;
 const loadPipe = async () => (await import('./pipe.js').catch(() => null))?.Pipe ?? null;
 
 /** Who is told what the server says: a room's store, or a class's model.
- * @typedef {{branch: string, head?: number, room?: {life?: string}, transport: {playing: boolean, rests?: boolean}, forget?(): void, receive(message: {type: string}): void}} Listener */
+ * @typedef {{branch: string, head?: number, room?: {life?: string}, wantsLead?: boolean, isLed?: boolean, transport: {playing: boolean, rests?: boolean}, forget?(): void, receive(message: {type: string}): void}} Listener */
 
 /** @extends {Emitter<string>} */
 export class Connection extends Emitter {
@@ -71,6 +72,8 @@ export class Connection extends Emitter {
     this.isProbing = false;
     /** The wall time since which nothing has come, or since the first open request if that is later. */
     this.heard = 0;
+    /** When the latest `hello` was sent, and how long its answer took. */
+    this.greetedAt = this.roundTripMs = 0;
     this.timer = 0;
     this.watchdog = new Watchdog(this);
     /** Why this page does not give a command now, if something forbids it. @type {(text: string) => Refused|null} */
@@ -80,6 +83,8 @@ export class Connection extends Emitter {
     /** The only verbs that a challenge allows, if it names any. @type {string[]} */ this.allowed = [];
     /** Is told of a command before it leaves, and returns what to call once it is executed. @type {(text: string) => () => void} */
     this.watchCommand = () => () => {};
+    /** Lets the page's player add to a request. @type {(message: Tagged<Asks>, send: (message: Tagged<Asks>) => Promise<Ok>) => Promise<Ok>} */
+    this.intercept = (message, send) => send(message);
     document.addEventListener('visibilitychange', () => this.wakeUp(), {signal});
     document.addEventListener('resume', () => this.wakeUp(), {signal});
     addEventListener('online', () => this.wakeUp(), {signal});
@@ -139,7 +144,7 @@ export class Connection extends Emitter {
     this.notify(state);
   }
 
-  /** A room runs while anybody is connected, so a page in a background tab leaves this to `wakeUp`. */
+  /** A room that this page does not lead runs while anybody is connected, so a page in a background tab leaves this to `wakeUp`. */
   openWhenSeen() {
     if (!document.hidden) this.open();
   }
@@ -235,7 +240,16 @@ export class Connection extends Emitter {
       ? {branch: store.branch, seq: store.head, life: store.room?.life}
       : this.wanted() && {branch: this.wanted(), seq: Number.MAX_SAFE_INTEGER};
     const tab = {tab: this.tab, actions: true, replaces: inTab.read(LEFT_PAGE_KEY + this.url) || undefined};
-    socket.send(JSON.stringify({...hello, ...tab, token: this.token() || undefined, resume: resume || undefined}));
+    this.greetedAt = performance.now();
+    socket.send(
+      JSON.stringify({
+        ...hello,
+        ...tab,
+        leads: store.wantsLead || undefined,
+        token: this.token() || undefined,
+        resume: resume || undefined,
+      }),
+    );
   }
 
   /** @param {Answer|{type: keyof Says|'class'|'deleted'}} message */
@@ -252,6 +266,7 @@ export class Connection extends Emitter {
     if (message.type === 'welcome') {
       if ('tab' in message) inTab.write(TAB_KEY, (this.tab = String(message.tab))); // this tab is a duplicate
       this.attempts = 0;
+      this.roundTripMs = Math.min(MAX_ROUND_TRIP_MS, this.heard - this.greetedAt);
       this.become('open');
     }
   }
@@ -313,13 +328,13 @@ export class Connection extends Emitter {
   /** For how long the server has owed a message: an answer, or the next batch of a room whose clock runs. */
   get silentMs() {
     const {playing, rests} = this.store.transport;
-    const isOwed = this.state === 'open' && ((playing && !rests) || this.waiting.size > 0);
+    const isOwed = this.state === 'open' && ((playing && !rests && !this.store.isLed) || this.waiting.size > 0);
     return isOwed ? performance.now() - this.heard : 0;
   }
 
   /** A program in this page's worker can be busy, but the way to it cannot stall. */
   get isStalled() {
-    return this.silentMs > STALL_MS && isFar(this.url);
+    return this.silentMs > STALL_MS + this.roundTripMs && isFar(this.url);
   }
 
   /** The page came back (a phone woke up): do not wait for the back-off, and do not trust a silent socket. */
@@ -340,6 +355,11 @@ export class Connection extends Emitter {
 
   /** Resolved by ok, rejected by refused. @param {Tagged<Asks>} message @returns {Promise<Ok>} */
   send(message) {
+    return this.intercept(message, it => this.transmit(it));
+  }
+
+  /** @param {Tagged<Asks>} message @returns {Promise<Ok>} */
+  transmit(message) {
     if (this.socket?.readyState !== WebSocket.OPEN || this.state !== 'open') {
       return Promise.reject(new Refused({code: 'offline', message: ''}));
     }

@@ -117,9 +117,10 @@ export class History {
 
   /** Takes over what another branch holds of the time before the fork. @param {History} parent @param {number} forkSeq */
   share(parent, forkSeq) {
-    this.chunks = parent.chunks
+    const shared = parent.chunks
       .filter(c => c.base.seq < forkSeq && c.events.length)
       .map(c => new Chunk(c.base, c.events.slice(0, forkSeq - c.base.seq)));
+    this.chunks = [...shared, ...this.chunks.filter(c => c.base.seq >= forkSeq)];
   }
 
   trim() {

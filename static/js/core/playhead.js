@@ -402,6 +402,7 @@ export class Playhead {
       if (this.time === this.glide.to) this.glide = null;
     } else if (this.following) {
       if (this.activity.isWaiting) return;
+      if (this.store.isLed && this.playing) return this.roomPlayer?.rest(dt);
       if (!this.clock.playing && this.time >= this.store.now) this.arriving = false;
       if (this.reduced() && !this.clock.playing) this.time = this.store.now;
       else this.moveWithRoom(wall, dt);

@@ -39,6 +39,8 @@ export class Store extends Emitter {
     this.heardActions = {branch: '', actions: this.actions};
     /** Whether somebody had acted in the room when this page arrived. */
     this.wasUsed = false;
+    /** Whether this page has offered to lead (room/leading.js). */
+    this.wantsLead = false;
     this.now = 0;
     /** The time on the driver's screen, while the room has outrun that driver's story. */
     this.toldUntil = 0;
@@ -71,6 +73,11 @@ export class Store extends Emitter {
   /** Whether the branch shown is a private one of this viewer's. */
   get isPrivate() {
     return Boolean(this.branches.find(b => b.id === this.branch)?.private);
+  }
+
+  /** Whether the branch stands still until this page reports a later time. */
+  get isLed() {
+    return this.wantsLead && Boolean(this.transport.leaders?.includes(this.you.id));
   }
 
   /** The latest time that a follower may show: the room's, or the driver's if the room has outrun that driver's story. */

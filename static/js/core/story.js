@@ -11,9 +11,6 @@ const LESSON_WAITS_KEY = 'quorumscope.lesson-waits';
 /** At reading pace, twice as fast, or waiting for a key at every beat. @type {import('../figure/story/machine.js').Pace[]} */
 export const SPEEDS = ['read', 'double', 'wait'];
 
-/** A new cluster has its first election before this virtual time. */
-export const BEGINNING_US = 400_000;
-
 /**
  * The rules that a page sets for its room's player.
  * @typedef {object} Policy

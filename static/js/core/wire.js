@@ -32,7 +32,7 @@
 /** A command's has the event that it has become, and a move's in a class its verdict.
  * @typedef {{id: string, kept?: boolean, branch: string, seq: number, answered?: number, verdict?: Fields, now?: number,
  *   events?: WireEvent[], news?: boolean, settled?: number, first?: number, ahead?: LookAhead, before?: [number, number]}} Ok */
-/** @typedef {{seq: number, now: number, events: WireEvent[], news: boolean, settled?: number, calmUntil?: number}} LookAhead */
+/** @typedef {{seq: number, now: number, events: WireEvent[], news: boolean, newsUntil?: number, settled?: number, calmUntil?: number}} LookAhead */
 /** `answer`: the room runs on until the client has its answer. `hold`: its clock waits for this page's story, and the answer
  * carries the look-ahead `ahead`. `seen`: the moment on screen, to which a room that follows this page advances first.
  * @typedef {{answer?: boolean, hold?: boolean, seen?: At, ahead?: Asks['ahead'], after?: Sending, careful?: boolean,
@@ -51,13 +51,14 @@
  * @property {{branch: string, careful?: boolean}} switch
  * @property {{at?: At, private?: boolean}} fork
  * @property {{marks: Mark[]|null}} arrange
- * @property {{action: string, marks?: Mark[], careful?: boolean}} undo
+ * @property {{action: string, marks?: Mark[]|null, careful?: boolean}} undo
  * @property {{keep?: boolean, action?: Press}} return
  * @property {{everybody?: boolean, careful?: boolean, action?: Press}} start-over
  * @property {{actions: LoggedAction[]}} adopt
  * @property {{commands: string[], after?: number}} will
  * @property {{services: string[], paced?: boolean, background?: boolean, picture?: string, rests?: boolean,
  *   past?: boolean}} show
+ * @property {{leads: boolean}} lead
  * @property {{events: number[], speedup?: number, over?: boolean, unseen?: boolean}} experiment
  * @property {{services: string[], span: number, calm?: boolean, at?: At, commands?: string[]}} ahead
  * @property {{steps: import('../figure/story/types.js').WireBeat[], count: number, after: number, seconds: number, until: number,

@@ -92,7 +92,7 @@ export function sayWhatIsAwaited(ctx, notice) {
   const line =
     connection.state === 'reconnecting' ? 'stage.awaits.connection' : connection.isStalled ? 'stage.awaits.server' : '';
   const lacksPlayer = ctx.narrator?.lacksPlayer && ctx.store.transport.story?.holds;
-  const key = line || (lacksPlayer ? 'stage.awaits.server' : playhead.roomPlayer?.awaited);
+  const key = line || (lacksPlayer ? 'stage.awaits.server' : playhead.roomPlayer?.patience.awaited);
   notice.keep(key ? i18n.t(key) : '');
   const fates = line ? [] : fatesOf(connection.lostPresses.splice(0), ctx.store);
   if (fates.includes('lost')) ctx.actions.notice(i18n.t('actions.lost.unheard'));
@@ -259,7 +259,7 @@ function controlRow(root, ctx) {
 function stories(ctx) {
   const {store, i18n} = ctx;
   const mayPress = () => Boolean(document.getElementById('invitations')) && tellsStories(ctx);
-  const isWanted = () => Boolean(store.transport.story) || mayPress();
+  const isWanted = () => Boolean(store.transport.story) || store.isLed || mayPress();
   const load = () => Promise.all([playerOf(ctx), i18n.more('conclusions', 'stories')]); // its texts in the same round trip
   return new Later(ctx, () => load().then(() => ({draw() {}})), isWanted);
 }

@@ -5,6 +5,7 @@ import {BASE} from '../core/base.js';
 import {Connection} from '../core/connection.js';
 import {I18n} from '../core/i18n.js';
 import {Layers} from './layers.js';
+import {offerToLead} from './leading.js';
 import {Lenses} from '../figure/lenses.js';
 import {Page, session} from '../core/page.js';
 import {Story} from '../core/story.js';
@@ -15,7 +16,6 @@ import {makeContext} from '../figure/recording.js';
 import {loadDetails, loadDetailsFor} from '../figure/chosen-stage.js';
 import {RingStage} from '../figure/ring/live.js';
 import {mountStages} from '../figure/stages.js';
-import './actions/common.js'; // several parts that follow the picture need it, and each would bring its own
 
 /** @typedef {import('../types.js').Ctx} Ctx */
 
@@ -47,6 +47,7 @@ function roomContext(page, i18n, signal) {
   ctx.layers = new Layers(ctx);
   ctx.story = new Story(undefined, document.body.dataset.seat === 'lead');
   tellStory(ctx, ctx.story);
+  offerToLead(ctx);
   return ctx;
 }
 

@@ -15,13 +15,11 @@ import {decodeEvent} from '../reduce.js';
 /** @typedef {{id: string, token: string}} Made */
 /** What it needs of the page: files, and the program.
  * @typedef {{file: (name: string|Run) => Promise<any>, reach: (begun: Begun, seq: number, time: number) => Promise<Made>,
- *   open: (made: Made) => any, hasStories?: boolean}} Page */
+ *   open: (made: Made) => any}} Page */
 
 const TICK = 50;
 /** The wall time in which the silence at the beginning of a run passes, as on a server (app/rooms/tempo.py). */
 const SILENCE_MS = 900;
-/** A page first loads its player and shows its welcome. The first event waits this long for its story, at most. */
-const FIRST_STORY_MS = 8000;
 const BRANCH = 'b1';
 const VIEWER = 'v1';
 
@@ -41,7 +39,6 @@ export class BegunLine {
     this.now = 0;
     this.last = 0;
     this.playing = true;
-    /** How much longer the first event waits. */ this.waitMs = page.hasStories ? FIRST_STORY_MS : 0;
     /** It stands still because no more of it is known. */ this.isOver = false;
     /** @type {any} */ this.hello = null;
     /** @type {Record<string, any>|null} The page's story, as a room describes it (app/rooms/story.py). */ this.story =
@@ -71,7 +68,7 @@ export class BegunLine {
     }
     const answer = this.taking ? null : this.answerTo(message);
     if (answer) return this.say({type: 'ok', id: message.id, ...answer});
-    if (!this.taking && this.story?.holds) this.reach((message.seen ?? message.at)?.time);
+    if (!this.taking && this.isLed) this.reach((message.seen ?? message.at)?.time);
     this.owed.push(message);
     this.take().catch(() => {});
   }
@@ -79,9 +76,23 @@ export class BegunLine {
   /** @param {any} message @returns {object|null} null if it takes the program */
   answerTo(message) {
     if (message.type === 'transport') return this.turn(message) ? {} : null;
+    if (message.type === 'lead') {
+      this.hello.leads = message.leads;
+      this.tell(this.playing);
+      return {};
+    }
     if (!this.run || !this.begun?.news) return null;
+    if (message.type === 'start-over' && this.run.base) return this.startOver(this.run);
     if (message.type === 'ahead') return this.lookAhead(this.run, message);
     return message.type === 'tell' ? this.followStory(message) : null;
+  }
+
+  /** Nothing has been done to a run that is still a recording, so it only begins again. @param {Run} run */
+  startOver({view}) {
+    Object.assign(this, {next: view.seq, now: view.time, story: null, playing: true, isOver: false});
+    this.tell(true);
+    this.say({type: 'snapshot', branch: BRANCH, view, oldest: 1, now: this.now});
+    return {branch: BRANCH, seq: this.next};
   }
 
   /** @param {Run} run @param {{services: string[], span: number}} request */
@@ -93,12 +104,11 @@ export class BegunLine {
       return time <= now && (!service || shown.includes(service));
     });
     const news = new Set(this.begun?.news);
-    return {seq: this.next, now, events, news: events.some(([seq]) => news.has(seq))};
+    return {seq: this.next, now, events, newsUntil: events.findLast(([seq]) => news.has(seq))?.[1] ?? 0};
   }
 
   /** @param {import('../wire.js').Asks['tell']} request */
   followStory({steps, count, seconds, until, position, origin, keep}) {
-    this.waitMs = 0;
     this.reach(until);
     const story = {teller: VIEWER, steps, count, holds: seconds > 0, until, position, origin};
     if (keep) this.story &&= {...this.story, until};
@@ -106,7 +116,17 @@ export class BegunLine {
       this.story = steps.length || story.holds ? story : null;
       this.tell(this.playing);
     }
+    if (!this.story?.holds) this.stopAtEnd();
     return {};
+  }
+
+  /** Whether the page moves its time, as in a room (app/rooms/branch.py). */
+  get hasLeader() {
+    return Boolean(this.hello.leads && this.begun?.news) && this.speed === this.begun?.speed;
+  }
+
+  get isLed() {
+    return this.hasLeader || Boolean(this.story?.holds);
   }
 
   /** Advances to the time on the page's screen. */
@@ -127,6 +147,7 @@ export class BegunLine {
       this.say({
         type: 'welcome',
         version: 1,
+        instance: this.hello.page, // no story outlasts a reload
         room: begun.room,
         you: {id: VIEWER, role: 'driver'},
         branches: [this.branch()],
@@ -169,7 +190,8 @@ export class BegunLine {
   }
 
   transport() {
-    return {playing: this.playing, speed: this.speed, max: false, now: this.now, story: this.story};
+    const {playing, speed, now, story} = this;
+    return {playing, speed, max: false, now, story, leaders: this.hasLeader ? [VIEWER] : []};
   }
 
   play() {
@@ -183,12 +205,15 @@ export class BegunLine {
     const wall = performance.now(),
       gone = Math.min(250, wall - this.last);
     this.last = wall;
-    if (!this.playing || !run || !speed || this.story?.holds) return;
-    this.waitMs -= gone;
+    if (!this.playing || !run || !speed || this.isLed) return;
     const usual = Math.min(run.now, Math.round(this.now + gone * 1000 * speed));
     const time = Math.min(run.now, this.timeAfter(gone, usual));
     this.runTo(run, time, Math.max(0, time - usual));
-    if (this.now !== run.now) return;
+    this.stopAtEnd();
+  }
+
+  stopAtEnd() {
+    if (this.now !== this.run?.now) return;
     this.turn({action: 'pause'});
     this.isOver = true;
   }
@@ -205,7 +230,6 @@ export class BegunLine {
   timeAfter(goneMs, usual) {
     const {silentUntil} = this.run ?? {};
     if (silentUntil === undefined || this.speed !== this.begun?.speed) return usual;
-    if (this.waitMs > 0 && this.now <= silentUntil) return Math.min(usual, silentUntil);
     const raced = Math.min(silentUntil, Math.round(this.now + (silentUntil * goneMs) / SILENCE_MS));
     return Math.max(usual, raced);
   }

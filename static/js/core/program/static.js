@@ -97,7 +97,6 @@ async function file(name) {
 /** @type {import('./begun.js').Page} */
 const PAGE = {
   file,
-  hasStories: Boolean(document.querySelector('.room-page')),
   open: ({id, token}) => application.open(id, token),
   async reach({make, asked}, seq, time) {
     const made = make ? await makeRoom(make, asked) : {id: LIVE, token: ''};

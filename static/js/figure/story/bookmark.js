@@ -1,8 +1,12 @@
-/** Where this tab is in the story that it leads. It outlasts a lost connection, a reload and a restart of the server. */
+/** Where this tab is in the story that it leads, or after it. That outlasts a lost connection, a reload and a restart of the server. */
 
 import {inTab} from '../../core/keeping.js';
+import {placeOf} from './lookout.js';
+import {fromWire} from './reporter.js';
 
-const KEY = 'quorumscope.bookmark';
+/** @import {Ctx} from '../../types.js' */
+
+const [KEY, REST_KEY] = ['quorumscope.bookmark', 'quorumscope.rested'];
 
 /**
  * A position in a story, with all that is needed to cut that story again.
@@ -14,7 +18,8 @@ const KEY = 'quorumscope.bookmark';
  * @property {number} time on screen
  * @property {boolean} hasGoneBack whether the viewer has gone back in this story
  * @property {boolean} isBack whether the position stays until the viewer goes on
- * @property {string} [place] of the story (session.js)
+ * @property {boolean} [hasEnded] whether only its last sentence is left
+ * @property {string} [place] the room, the branch and the services of the story
  * @property {string} [life] of its room. Another one has another history
  * @property {string} [acceptedBy] the instance of the room that has accepted the story
  */
@@ -22,10 +27,57 @@ const KEY = 'quorumscope.bookmark';
 export class Bookmark {
   /** @type {Mark|null} */
   mark = inTab.readJson(KEY);
+  /** The time to which the page before had come at rest. The room is told that only rarely. @type {{place: string, time: number}|null} */
+  rested = inTab.readJson(REST_KEY);
+
+  /** @param {Ctx} ctx */
+  constructor(ctx) {
+    this.ctx = ctx;
+    inTab.write(REST_KEY, null);
+    const keepRest = () =>
+      inTab.write(
+        REST_KEY,
+        ctx.playhead.activity.name === 'resting' ? {place: this.place, time: ctx.playhead.time} : null,
+      );
+    addEventListener('pagehide', keepRest, {signal: ctx.signal});
+  }
+
+  get place() {
+    return `${this.ctx.store.room?.id} ${placeOf(this.ctx)}`;
+  }
+
+  /** The mark, if it is of what the page shows. */
+  get here() {
+    return this.mark?.place === this.place ? this.mark : null;
+  }
+
+  /** Whether the room has kept the last sentence of this tab's story, which can then be cut again. */
+  get isAtRoomsEnd() {
+    const {story} = this.ctx.store.transport;
+    return Boolean(this.here?.hasEnded && story?.holds === false && story.origin?.after === this.here.origin.after);
+  }
+
+  /** What is known of the story that is to be resumed: this tab's own, or else the room's. @returns {Mark|null} */
+  get interrupted() {
+    const {mark, here, place} = this;
+    const {story} = this.ctx.store.transport;
+    if (!story?.holds || !story.origin) return mark;
+    if (here && here.origin.after >= story.origin.after) return here; // else a command's answer was lost
+    const {origin, count, position: index = 0, until: time = 0} = story;
+    const shown = story.steps.map(fromWire);
+    return {origin, shown, count, index, time, hasGoneBack: index < shown.length - 1, isBack: false, place};
+  }
+
+  /** @returns {number} the time at which the page before has rested here, once; or 0 */
+  takeRest() {
+    const {rested} = this;
+    this.rested = null;
+    return rested?.place === this.place ? rested.time : 0;
+  }
 
   /** @param {Partial<Mark>} fields */
   update(fields) {
-    this.mark = /** @type {Mark} */ ({...this.mark, ...fields});
+    this.mark = /** @type {Mark} */ ({...this.mark, ...fields, place: this.place, life: this.ctx.store.room.life});
     inTab.write(KEY, this.mark);
   }
 

@@ -3,12 +3,13 @@
  * majority, are taken from the protocol's generated story. */
 
 import {bodyOf, endedBy} from '../../core/events.js';
-import {movementMs} from './motion.js';
+import {endOf, movementMs, msUntil} from './motion.js';
 import {ownStory} from './own.js';
 import {Run} from './run.js';
 import {beatsOf, flightsIn} from './timing.js';
 
 /** @import {Ctx, Event as TraceEvent, View} from '../../types.js' */
+/** @import {History} from '../../core/history.js' */
 /** @import {Future} from './future.js' */
 /** @import {Plan} from './plan.js' */
 /** @import {Beat, Cells, Narration, Origin} from './types.js' */
@@ -109,4 +110,22 @@ export function claimPlan({store, lenses, lens}, origin, future) {
     isStuck: true, // the last sentence stays
     isOverdue: false,
   };
+}
+
+/** The history of the first branch whose claim this page has told. @type {WeakMap<Ctx['store'], {history: History, time: number}>} */
+const beginnings = new WeakMap();
+
+/** The claim's story from the room's time on, or null if that is past its last sentence or a user has acted. Every run of
+ * a claim is the same up to its first sentence, so *Start over* fetches nothing.
+ * @param {Ctx} ctx @param {Origin} origin @param {Future} future */
+export async function claimFromNow(ctx, origin, future) {
+  const {store} = ctx;
+  const known = beginnings.get(store);
+  if (known?.time === store.now && !store.history.event(1)) store.history.share(known.history, store.head);
+  await store.ensureRange(1, store.head);
+  const plan = store.viewAt(0) && claimPlan(ctx, origin, future);
+  const index = plan?.beats.findIndex(beat => endOf(beat) >= store.now) ?? -1;
+  if (!plan || index < 0) return null;
+  if (!known) beginnings.set(store, {history: store.history, time: plan.beats[0].start});
+  return {plan, future, index, elapsedMs: msUntil(plan.beats[index], store.now)};
 }

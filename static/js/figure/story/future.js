@@ -11,13 +11,13 @@ import {countWhile} from '../../core/sorted.js';
 export class Future {
   /** @param {import('../../core/wire.js').LookAhead} answer holds the events after `seq`, up to the time `now`
    * @param {string} branch */
-  constructor({seq, now, events, news, settled = 0, calmUntil}, branch) {
+  constructor({seq, now, events, newsUntil = 0, settled = 0, calmUntil}, branch) {
     this.branch = branch;
     this.seq = seq;
     this.now = now;
     this.events = events.map(decodeEvent);
-    /** Whether anything but routine happens in it. */
-    this.hasNews = news;
+    /** The time of its last event that is more than routine, or 0. */
+    this.newsUntil = newsUntil;
     /** The time at which all services have settled, also those that are left out. */
     this.settled = settled;
     /** If it has ended early, the time up to which only heartbeats follow. */

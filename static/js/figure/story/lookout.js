@@ -1,69 +1,121 @@
-/** Decides when a driver's page looks ahead for something that is about to happen by itself. */
+/** The look-aheads of a page that leads, between its stories: it rests on one, asks for the next in time, and notices when
+ * something is about to happen by itself. */
+
+import {horizonOf} from '../../core/horizon.js';
+import {Future} from './future.js';
 
 /** @import {Ctx} from '../../types.js' */
-/** @import {Future} from './future.js' */
+/** @import {LookAhead} from '../../core/wire.js' */
 
-/** The page looks ahead again when the room comes this near to the end of the last look-ahead. */
-const MARGIN_US = 500_000;
-/** The page waits this long after a command before it looks ahead, because more commands may come. */
-const SETTLE_MS = 300;
-/** It waits this long after a look-ahead that was refused. */
-const RETRY_MS = 5000;
+/** The page asks for the next look-ahead when its own lasts only for this much more wall time. */
+const MARGIN_MS = 4000;
+/** It waits this long between two requests, because others' commands may come fast, and longer after a refusal. */
+const [PAUSE_MS, RETRY_MS] = [300, 5000];
+/** A picture is at most this much wall time behind a room that has skipped, or that another page leads too. */
+const MAX_LAG_MS = 1500;
+
+/** @param {Ctx} ctx @param {number} [span] in µs @param {boolean} [calm] whether it may end where only heartbeats follow */
+export async function lookAhead(ctx, span = horizonOf(ctx).span, calm = false) {
+  const {store, connection} = ctx;
+  const {branch} = store;
+  const answer = await connection.send({type: 'ahead', ...horizonOf(ctx), span, calm});
+  const hasCome = () => store.head >= answer.seq || store.branch !== branch;
+  if (!hasCome()) await store.until(hasCome);
+  return new Future(/** @type {LookAhead} */ (answer), branch);
+}
+
+/** The branch and the services on stage. @param {Ctx} ctx */
+export const placeOf = ({store, showing}) => `${store.branch} ${showing.names}${showing.picture ?? ''}`;
 
 export class Lookout {
+  /** A look-ahead that has come, and waits to be used. @type {{future: Future, place: string}|null} */
+  kept = null;
+  /** The latest one whose news has made no story. @type {Future|null} */
+  uneventful = null;
+  /** The wall time before which it does not ask. */
+  notBefore = 0;
+
   /** @param {Ctx} ctx */
   constructor(ctx) {
     this.ctx = ctx;
-    /** The virtual time up to which nothing happens. */
-    this.quietUntil = 0;
-    /** The wall time before which it does not look. */
-    this.notBefore = 0;
-    /** The place of the last look-ahead, and the last event that has been searched for commands. */
-    this.place = '';
-    this.seq = ctx.store.head;
-    /** The virtual time since which the room has run untold here, although this page tells stories. */
-    this.untoldSince = ctx.store.now;
-    /** The id of the room in which it has looked before. */
-    this.room = '';
-    /** The latest look-ahead in which there was nothing to tell. @type {Future|null} */
-    this.uneventful = null;
   }
 
-  /** Whether the room has only run through that look-ahead between two events, so that a picture which lags behind has
-   * missed nothing. @param {number} seen the event on screen @param {number} command */
-  isUneventful(seen, command) {
-    const {store} = this.ctx;
-    const future = this.uneventful;
-    if (future?.branch !== store.branch || (store.event(command)?.time ?? Infinity) > future.now) return false;
-    return !store.range(Math.min(seen, future.seq) + 1, command - 1).some(({kind}) => kind === 'command');
+  /** @param {Future} future */
+  keep(future, place = placeOf(this.ctx)) {
+    this.kept = {future, place};
   }
 
-  /** @param {string} place */
-  isDue(place) {
-    const {store, playhead, story} = this.ctx;
-    const hasCommand = store.range(this.seq + 1, store.head).some(({kind}) => kind === 'command');
-    if (hasCommand || place !== this.place)
-      Object.assign(this, {quietUntil: 0, notBefore: playhead.wall() + SETTLE_MS});
-    const tellsStories = playhead.paced || story?.led;
-    if (place !== this.place || !tellsStories || store.transport.story?.holds) this.untoldSince = store.now;
-    Object.assign(this, {place, seq: store.head});
-    if (store.transport.rests) return false; // a story would wake the branch
-    return playhead.wall() >= this.notBefore && store.now + MARGIN_US > this.quietUntil;
+  /** The look-ahead that is kept, if it still holds. */
+  get ready() {
+    const {kept, ctx} = this;
+    const {store} = ctx;
+    const holds = kept?.place === placeOf(ctx) && kept.future.now >= store.now && kept.future.holdsIn(store);
+    return holds ? kept.future : null;
   }
 
-  /** Whether this is the first look-ahead in a room. @param {string} room its id */
-  isNewRoom(room) {
-    const isNew = room !== this.room;
-    this.room = room;
-    return isNew;
+  get mayAsk() {
+    return this.ctx.playhead.wall() >= this.notBefore;
   }
 
-  /** @param {() => Promise<Future>} lookAhead */
-  async look(lookAhead) {
+  async take() {
+    const {ready} = this;
+    this.kept = null;
+    return ready ?? this.ask();
+  }
+
+  async ask() {
     const {playhead} = this.ctx;
     this.notBefore = playhead.wall() + RETRY_MS;
-    const future = await lookAhead();
-    Object.assign(this, {quietUntil: future.calmUntil ?? future.now, notBefore: playhead.wall() + SETTLE_MS});
+    const future = await lookAhead(this.ctx, undefined, true).catch(error => {
+      if (error.code === 'offline') this.notBefore = 0;
+      throw error;
+    });
+    this.notBefore = playhead.wall() + PAUSE_MS;
     return future;
+  }
+
+  /** Whether the page is to tell what is still to come in a look-ahead. A class and a lesson ask for that themselves.
+   * @param {Future|null} future */
+  hasStoryIn(future) {
+    const {playhead, story} = this.ctx;
+    const hasNews = future && future !== this.uneventful && future.newsUntil > playhead.time;
+    return Boolean(hasNews) && playhead.paced && !story?.led;
+  }
+
+  /** Whether such a story may begin now. */
+  get mayStart() {
+    const {playhead, narrator, store} = this.ctx;
+    const isWatched = playhead.following && playhead.playing && !document.hidden && !store.transport.rests;
+    return isWatched && playhead.time >= store.now && !narrator?.isGreeting;
+  }
+
+  /** What a page that leads wants to request. @param {boolean} isResting @returns {import('./session.js').Room['wanted']} */
+  wanted(isResting) {
+    const {store, playhead, story} = this.ctx;
+    const {ready} = this;
+    if (!store.isLed || !playhead.following) return '';
+    if (!isResting) return ready || (this.mayAsk && (playhead.playing || !story?.led)) ? 'rest' : '';
+    if (this.hasStoryIn(ready ?? store.future)) return this.mayStart && (ready || this.mayAsk) ? 'due' : '';
+    return ready ? 'rest' : '';
+  }
+
+  /** The time to which the picture comes between two stories. It stands before one that is due.
+   * @param {number} ms of wall time @param {boolean} isOwn whether the page's look-ahead is for what it shows */
+  timeAfter(ms, isOwn) {
+    const {store, playhead} = this.ctx;
+    const {future, tempo, now, transport} = store;
+    const rate = transport.rests ? 0 : 1000 * transport.speed;
+    const next = tempo.virtual(Math.max(tempo.even(playhead.time) + ms * rate, tempo.even(now) - MAX_LAG_MS * rate));
+    if (!future || !isOwn || this.hasStoryIn(this.ready ?? future)) return Math.max(playhead.time, Math.min(next, now));
+    if (future.now - next < MARGIN_MS * rate && this.mayAsk && !this.ready) this.renew();
+    return Math.max(playhead.time, Math.min(next, Math.max(now, future.now)));
+  }
+
+  renew() {
+    const place = placeOf(this.ctx);
+    this.ask().then(
+      future => this.keep(future, place),
+      () => {}, // it asks again
+    );
   }
 }

@@ -107,7 +107,7 @@ function maxBeatsOf({asked, end}, isPair) {
 export function planOf({store, lenses, showing, story}, origin, future, compares = !showing.isByTurns) {
   const {since, began, horizon, actions, after} = origin;
   const before = /** @type {View} */ (store.viewAt(since));
-  const known = [...store.range(since + 1, future?.seq ?? after), ...(future?.events ?? [])];
+  const known = [...store.range(since + 1, future?.seq ?? after), ...(future?.range(since + 1, Infinity) ?? [])];
   const events = known.filter(({time}) => time <= horizon);
   const settled = story?.hasMoves ? 0 : (origin.settled ?? 0); // in a challenge, letting time pass is the learner's move
   const stretch = {before, events, began, end: horizon, settled};

@@ -1,13 +1,15 @@
-/** Tells the room the position of a driver's story, and tells the session machine (session.js) what came of each message. */
+/** Tells the room how far this page has come, in a story or at rest, and tells the session machine (session.js) what came of that. */
 
+import {horizonOf} from '../../core/horizon.js';
 import {session} from '../../core/page.js';
+import {Future} from './future.js';
 import {factorOf} from './machine.js';
 import {untilParked} from './motion.js';
 
 /** @import {RoomPlayer} from './room-player.js' */
 /** @import {Beat, WireBeat} from './types.js' */
 
-/** While the picture moves, the room is told its time this often. */
+/** While the picture moves, the room is told its time this often. At rest, that is only while somebody needs it. */
 const REPORT_MS = 200;
 /** A message that was refused for coming too fast is sent again after this time. */
 const RETRY_MS = 500;
@@ -15,6 +17,9 @@ const RETRY_MS = 500;
 const UNATTENDED_MS = 15_000;
 /** The fastest segment that the room accepts. */
 const MAX_SPEED = 100;
+/** The requests that take the page to another branch, and those that need not know its time or carry it themselves. */
+const MOVES = ['fork', 'start-over', 'undo', 'return', 'switch'];
+const TIMELESS = ['tell', 'command', 'will', 'adopt'];
 
 export class Reporter {
   /** @param {RoomPlayer} player */
@@ -22,6 +27,30 @@ export class Reporter {
     this.player = player;
     /** The virtual time that the room was last told, and the wall time of that message. */
     this.last = {time: 0, wall: 0};
+    /** How many messages that begin, change or end a story are on their way. */
+    this.unanswered = 0;
+    player.ctx.connection.intercept = (message, send) => this.intercept(message, send);
+  }
+
+  /** Any request first brings the room to the moment on screen. The page waits for one that starts, stops or leaves the branch,
+   * and gets the look-ahead of another branch in its answer. A fork that only begins a press needs none.
+   * @type {import('../../core/connection.js').Connection['intercept']} */
+  intercept(message, send) {
+    const {ctx, lookout} = this.player;
+    const {store, playhead, showing} = ctx;
+    if (!TIMELESS.includes(message.type)) this.progress(0);
+    if (message.type === 'transport' && ['play', 'pause'].includes(message.action ?? ''))
+      return playhead.activity.during(() => send(message));
+    if (!MOVES.includes(message.type)) return send(message);
+    const more = store.wantsLead && !(message.type === 'fork' && playhead.activity.presses) && {ahead: horizonOf(ctx)};
+    const tab = `${showing.names} ${showing.picture}`;
+    return playhead.activity.during(async () => {
+      const done = await send({...message, ...more});
+      if (done.ahead && tab === `${showing.names} ${showing.picture}`)
+        lookout.keep(new Future(done.ahead, done.branch));
+      if (store.isLed && playhead.following) playhead.time = store.now;
+      return done;
+    });
   }
 
   /** A class keeps its clock however long it waits, and loses it only by ending. */
@@ -34,7 +63,10 @@ export class Reporter {
     const {ctx, plan, state, index, furthest, pace} = this.player;
     const {purpose, isConfirmed} = this.player.session;
     if (!plan) return;
-    const resumes = purpose === 'resume' && !isConfirmed ? (ctx.store.transport.story?.teller ?? '') : '';
+    const resumes =
+      (purpose === 'resume' || this.player.holder === 'former') && !isConfirmed
+        ? (ctx.store.transport.story?.teller ?? '')
+        : '';
     const parks = state.isBack || pace() === 'wait';
     const steps = state.beats
       .slice(0, furthest + 1)
@@ -44,11 +76,27 @@ export class Reporter {
     this.tell({steps, seconds, position: index, origin: plan.origin, resumes}, () => this.position(seconds));
   }
 
-  /** The time on screen, if it is new and a message is due. @param {boolean} isMoving */
-  progress(isMoving) {
+  /** The time on screen, if it is new. @param {number} [pauseMs] the least wall time since the last report */
+  progress(pauseMs = REPORT_MS) {
     const {player, last} = this;
-    const isDue = !isMoving || player.now() - last.wall >= REPORT_MS;
-    if (player.time !== last.time && isDue) this.tell({steps: [], seconds: 1, keep: true}, () => this.position());
+    const {store, playhead} = player.ctx;
+    if (player.now() - last.wall < pauseMs) return;
+    if (player.hasOwnStory) {
+      if (player.time !== last.time) this.tell({steps: [], seconds: 1, keep: true}, () => this.position());
+      return;
+    }
+    const [until, {future}] = [Math.floor(playhead.time), store];
+    if (!future || !store.isLed || !playhead.following || until <= store.now || until === last.time) return;
+    this.last = {time: until, wall: player.now()};
+    const report = {steps: [], count: 0, seconds: 1, keep: true, after: future.seq, until};
+    this.send(report, () => {}).catch(() => {}); // a command has overtaken it, or the next one repeats it
+  }
+
+  /** Whether the room has to keep up with a page at rest: for other viewers, for the panels of *Details*, or for what happens there. */
+  get isRoomNeeded() {
+    const {store, layers, showing} = this.player.ctx;
+    const isWatched = store.people.inClass || (store.people.viewers > 1 && !store.isPrivate);
+    return isWatched || !layers.isQuiet || showing.hasBackground || (store.future?.newsUntil ?? 0) > store.now;
   }
 
   /** Lets go of the clock, and leaves no sentence. */
@@ -63,12 +111,11 @@ export class Reporter {
   /** @param {Omit<Tell, 'count'|'after'|'until'>} fields @param {() => void} retry */
   tell(fields, retry) {
     const {player} = this;
-    const {plan, count, index, time, state, furthest, hasGoneBack, bookmark, ctx} = player;
-    const {id, place} = player.session;
+    const {plan, count, index, time, state, furthest, hasGoneBack, bookmark} = player;
+    const {id} = player.session;
     const shown = state.beats.slice(0, furthest + 1);
     const position = {index, time, hasGoneBack, isBack: state.isBack};
-    if (fields.seconds)
-      bookmark.update({origin: plan?.origin, shown, count, ...position, place, life: ctx.store.room.life});
+    bookmark.update({origin: plan?.origin, shown, count, ...position, hasEnded: !fields.seconds});
     this.last = {time, wall: player.now()};
     this.send({...fields, count, after: plan?.origin.after ?? 0, until: time}, retry).then(
       isAccepted => isAccepted && this.confirm(id),
@@ -88,6 +135,8 @@ export class Reporter {
   async send(fields, retry) {
     const {player} = this;
     const {id} = player.session;
+    const weight = Number(!fields.keep);
+    this.unanswered += weight;
     try {
       await player.ctx.connection.send({type: 'tell', ...fields, branch: player.ctx.store.branch});
       return true;
@@ -95,6 +144,9 @@ export class Reporter {
       if (error.code !== 'too-fast') throw error;
       player.ctx.playhead.later(() => player.session.id === id && retry(), RETRY_MS);
       return false;
+    } finally {
+      this.unanswered -= weight;
+      if (weight) player.ctx.playhead.wake();
     }
   }
 }

@@ -3,35 +3,32 @@
  * it requests beats, tells the room the position, and shows the position of another driver.
  */
 
-import {PATIENCE_MS} from '../../core/loading.js';
 import {session} from '../../core/page.js';
-import {readingTime} from '../../core/reading.js';
-import {BEGINNING_US, USUAL_POLICY} from '../../core/story.js';
+import {USUAL_POLICY} from '../../core/story.js';
 import {Bookmark} from './bookmark.js';
 import {Familiar, GLANCE_MS} from './familiar.js';
+import {catchUp, goBackAlone, showRoomsStory} from './following.js';
 import {bringStoryIntoView} from './in-view.js';
 import {LastSentence} from './last-sentence.js';
-import {hasMovedOn} from './lateness.js';
-import {Lookout} from './lookout.js';
-import {answerIn, endOf, msUntil} from './motion.js';
+import {sayIfLate} from './lateness.js';
+import {Lookout, placeOf} from './lookout.js';
+import {answerIn} from './motion.js';
+import {Patience} from './patience.js';
 import {replay} from './replay.js';
 import {restBefore} from './rests.js';
 import {RoomTrail} from './room-trail.js';
-import {Reporter, fromWire} from './reporter.js';
+import {Reporter} from './reporter.js';
 import {START, decide} from './session.js';
 import {SOURCES} from './sources.js';
 import {StagePlayer} from './stage-player.js';
 
 /** @import {Ctx, View} from '../../types.js' */
-/** @import {At} from '../../core/wire.js' */
 /** @import {Plan} from './plan.js' */
 /** @import {Answer, Commands} from './sources.js' */
 /** @import {Beat, RoomStory} from './types.js' */
 
 /** A request is given up after this time. It is longer than a connection may stay silent (core/connection.js). */
 const REQUEST_TIMEOUT_MS = 30_000;
-/** A follower plays up to this far behind the driver, which absorbs the network's jitter. */
-const MAX_LAG_MS = 700;
 
 export class RoomPlayer extends StagePlayer {
   /** @param {Ctx} ctx */
@@ -40,7 +37,7 @@ export class RoomPlayer extends StagePlayer {
     this.session = START;
     this.lookout = new Lookout(ctx);
     this.reporter = new Reporter(this);
-    this.bookmark = new Bookmark();
+    this.bookmark = new Bookmark(ctx);
     this.familiar = new Familiar();
     /** Whether the viewer has pressed Back in this story, and so wants every sentence. */
     this.isRereading = false;
@@ -54,17 +51,14 @@ export class RoomPlayer extends StagePlayer {
     this.furthest = 0;
     /** Whether the viewer has gone back in this story, so that a command in its past starts a branch. */
     this.hasGoneBack = false;
-    /** The wall time since which the viewer has had nothing new to see or read. */
-    this.idleSince = 0;
-    /** The time of the picture and its sentences, to notice when either is new. */
-    this.sight = {time: 0, sentences: ''};
+    this.patience = new Patience(this);
     /** Resolves when the latest request has ended, with whether its answer was used. */
     this.request = Promise.resolve(false);
     /** What can be asked at the first beat of this page's story, if the page asks such questions.
      * @type {import('../../lenses/shared/predictions/cluster.js').Prediction|null} */
     this.prediction = null;
-    ctx.store.subscribe(() => this.observe(false));
-    ctx.connection.subscribe(() => this.observe(false));
+    ctx.store.subscribe(() => this.observe());
+    ctx.connection.subscribe(() => this.observe());
   }
 
   get policy() {
@@ -74,15 +68,15 @@ export class RoomPlayer extends StagePlayer {
   // -- the session machine -----------------------------------------------------------------------------------
 
   get place() {
-    const {store, showing} = this.ctx;
-    return `${store.room?.id} ${store.branch} ${showing.names}${showing.picture ?? ''}`;
+    return placeOf(this.ctx);
   }
 
   /** @returns {import('./session.js').Room['holder']} */
   get holder() {
     const {transport, you, room} = this.ctx.store;
     const {holds, teller} = transport.story ?? {};
-    if (!holds) return this.isUnknownToRoom && this.mayLead ? 'former' : 'nobody';
+    const wasLeft = this.isUnknownToRoom || (!this.plan && this.ctx.store.isLed && this.bookmark.isAtRoomsEnd);
+    if (!holds) return wasLeft && this.mayLead ? 'former' : 'nobody';
     if (teller === you.id) return 'self';
     const isOwn = session('driver-id', room.id)
       .split(' ')
@@ -90,29 +84,29 @@ export class RoomPlayer extends StagePlayer {
     return isOwn && this.mayLead ? 'former' : 'other';
   }
 
-  /** Whether the room does not know this tab's story: it was restarted, or the story has never reached it. */
+  /** Whether the room does not know this tab's story: it was restarted, it has taken a recording's place, or the story has
+   * never reached it. */
   get isUnknownToRoom() {
-    const {mark} = this.bookmark;
-    return mark?.place === this.place && mark.acceptedBy !== this.ctx.store.instance;
+    const mark = this.hasOwnStory ? this.bookmark.mark : this.bookmark.here;
+    return Boolean(mark && !mark.hasEnded && mark.acceptedBy !== this.ctx.store.instance);
   }
 
-  /** A hidden page starts no story, except to keep a new cluster's first election for a viewer who is alone.
-   * @param {boolean} isFrame whether a frame is being drawn */
-  observe(isFrame = false) {
-    const {store, playhead, connection, story, narrator} = this.ctx;
-    const isWatching = isFrame || (document.hidden && store.people.viewers === 1 && store.now < BEGINNING_US);
-    const isIdle = isWatching && this.session.name === 'following' && playhead.playing && !playhead.activity.presses;
-    const wantsStories = playhead.mayDrive && playhead.paced && !story?.led && !narrator?.isGreeting;
+  observe() {
+    const {store, playhead, connection} = this.ctx;
     const [behind, playing] = [store.transport.story?.behind, store.transport.playing];
+    const {name, place} = this.session;
+    const isOnSameFuture = name === 'resting' && place === this.place && Boolean(store.future);
     const room = {
       place: this.place,
       isOnline: connection.state === 'open',
+      isLed: store.isLed,
       holder: this.holder,
       hasFuture: Boolean(store.future || behind),
       hasOutrun: Boolean(behind && playing), // a paused room cannot run on to the result, so the story waits as it is
-      isCommanding: playhead.activity.presses > 0,
+      isPressing: playhead.activity.presses > 0,
+      isHeard: !this.reporter.unanswered,
       isUnattended: this.reporter.isUnattended,
-      mayStart: this.lookout.isDue(this.place) && isIdle && wantsStories,
+      wanted: this.lookout.wanted(isOnSameFuture),
     };
     this.dispatch({type: 'room', room});
   }
@@ -122,7 +116,6 @@ export class RoomPlayer extends StagePlayer {
     const [state, effects] = decide(this.session, input);
     const isNew = state.name !== this.session.name;
     this.session = state;
-    if (effects.some(({type}) => type === 'mirror' || type === 'drop' || type === 'finish')) this.bookmark.clear();
     for (const effect of effects)
       if (effect.type === 'request') this.request = this.fetchBeats(effect);
       else if (effect.type === 'play') this.begin(answer);
@@ -133,7 +126,7 @@ export class RoomPlayer extends StagePlayer {
   /** @param {Extract<import('./session.js').Effect, {type: 'request'}>} request */
   async fetchBeats({id, purpose, details}) {
     const isWanted = () => this.session.id === id;
-    if (purpose !== 'upcoming') this.idleSince = this.now();
+    this.patience.begin();
     this.ctx.playhead.later(() => this.dispatch({type: 'timeout', id}), REQUEST_TIMEOUT_MS);
     try {
       const answer = await SOURCES[purpose](this, details, isWanted);
@@ -141,6 +134,7 @@ export class RoomPlayer extends StagePlayer {
       const outcome = isVoid ? 'nothing' : answer.outcome;
       const isUsed = isWanted();
       this.dispatch({type: 'answer', id, outcome, place: this.place}, answer);
+      if (answer.outcome === 'resting' && purpose !== 'leap') this.observe();
       return isUsed;
     } catch (/** @type {any} */ error) {
       this.dispatch({type: 'failed', id, isOffline: error?.code === 'offline'});
@@ -151,12 +145,12 @@ export class RoomPlayer extends StagePlayer {
 
   /** @param {Answer} [answer] */
   begin(answer) {
-    if (!answer?.plan) return;
+    if (!answer?.plan) return this.beginRest(answer?.future, answer?.time);
     const {plan, future = null, index = 0, elapsedMs, left} = answer;
     const {store, story} = this.ctx;
     const isAnswered = Boolean(answerIn(plan.beats.slice(-1)));
     const waits =
-      ((plan.isStuck || isAnswered) && !story?.runsOn && answer.outcome === 'leading') || this.policy.waitsAtEnd();
+      ((plan.isStuck || isAnswered) && !story?.runsOn && answer.outcome === 'telling') || this.policy.waitsAtEnd();
     const lastSeq = future ? undefined : plan.origin.after; // a later command can have the time of the last beat
     const furthest = Math.max(0, (left?.shown.length ?? 0) - 1);
     const isUntold = !index && furthest < 1 && plan.beats.length > 1 && plan.origin.actions.length > 0;
@@ -175,6 +169,29 @@ export class RoomPlayer extends StagePlayer {
     if (plan.origin.actions.length) this.openAction = plan;
     store.future = future;
     this.send({type: 'load', beats, index, elapsedMs, isBack: left?.isBack});
+    if (!left?.hasEnded) return;
+    this.send({type: 'end'});
+    this.dispatch({type: 'ended'});
+    this.beginRest(future ?? undefined);
+  }
+
+  /** @param {import('./future.js').Future} [future] @param {number} [time] to which a leap has led, from the middle of a story too */
+  beginRest(future, time) {
+    const {store, playhead} = this.ctx;
+    if (this.session.purpose === 'leap') this.unload();
+    store.future = future ?? null;
+    const rested = this.bookmark.takeRest();
+    const isAsLeft = future && rested > 0 && !this.lookout.hasStoryIn(future);
+    if (playhead.following)
+      playhead.time = time ?? (isAsLeft ? Math.max(store.now, Math.min(rested, future.now)) : playhead.time);
+    playhead.idle ||= Boolean(isAsLeft); // the next frame shows that very moment
+  }
+
+  /** Moves the picture of a page that leads, between two stories. @param {number} ms of wall time */
+  rest(ms) {
+    const {name} = this.session;
+    this.ctx.playhead.time = this.lookout.timeAfter(ms, name === 'resting' || name === 'opening');
+    if (this.reporter.isRoomNeeded) this.reporter.progress();
   }
 
   get origin() {
@@ -199,42 +216,44 @@ export class RoomPlayer extends StagePlayer {
     if (!goesOn || !this.hasOwnStory || this.policy.mayGoOn()) super.send(input);
   }
 
-  /** Shows the room's story, whoever leads it. This page's own beats stay when it has ended, so that Back can lead again. */
   mirror() {
-    const {transport, room, you, now, head} = this.ctx.store;
-    const {story = null} = transport;
-    const before = this.mirrored;
-    if (story === before && (story || !this.plan)) return;
-    if (!story?.holds) session('driver-id', room.id, '');
-    if (!story?.steps.length) return this.drop();
-    const beats = story.steps.map(fromWire);
-    const index = story.position ?? beats.length - 1;
-    const isEarly = Math.min(story.until ?? 0, beats[index].start) > now || (story.origin?.after ?? 0) > head;
-    if (isEarly) return; // its events are on their way
-    const isOwn = story.teller === you.id && !story.holds;
-    Object.assign(this, {mirrored: story, plan: isOwn ? this.plan : null, hasGoneBack: false});
-    if (this.plan) return;
-    const isSameBeat = before?.holds && index === this.index && beats[index].start === this.beat?.start;
-    const time = Math.max(Math.min(story.until ?? 0, now), isSameBeat && !transport.arrangement ? this.time : 0);
-    this.send({type: 'load', beats, index, elapsedMs: msUntil(beats[index], time)});
-    if (!story.holds) this.send({type: 'end'});
+    if (!this.bookmark.isAtRoomsEnd) this.bookmark.clear();
+    if (!this.ctx.store.isLed && !this.directed) this.returnToRoom();
+    showRoomsStory(this);
+  }
+
+  unload() {
+    Object.assign(this, {plan: null, mirrored: null, hasGoneBack: false});
+    this.bookmark.clear();
+    this.send({type: 'stop'});
   }
 
   drop() {
-    const {store, playhead} = this.ctx;
-    Object.assign(this, {plan: null, mirrored: null, hasGoneBack: false});
-    this.send({type: 'stop'});
+    this.unload();
+    this.forget();
+  }
+
+  /** After a turn to another tab, the room has been told the time on screen, and comes there too. */
+  forget() {
+    const {store} = this.ctx;
+    if (!store.future || !store.isLed) this.returnToRoom();
     store.future = null;
+  }
+
+  returnToRoom() {
+    const {store, playhead} = this.ctx;
     if (playhead.following) playhead.time = Math.min(playhead.time, store.ledTo);
   }
 
+  announce() {
+    this.reporter.position();
+  }
+
   finish() {
-    this.lookout.quietUntil = 0;
     this.reporter.position(0);
   }
 
   release() {
-    this.lookout.quietUntil = 0;
     if (this.holder === 'self' || this.holder === 'former') this.reporter.release();
   }
 
@@ -252,8 +271,10 @@ export class RoomPlayer extends StagePlayer {
     if (this.state.name === 'ended') this.lastSentence ??= new LastSentence(this.ctx, this.time);
     else this.lastSentence = null;
     super.changed(effects);
-    if (effects.includes('ended')) this.dispatch({type: 'ended'});
-    else if (effects.includes('moved') && this.hasOwnStory) this.reporter.position();
+    if (effects.includes('moved') && this.hasOwnStory) this.reporter.position();
+    if (!effects.includes('ended')) return;
+    this.dispatch({type: 'ended'});
+    this.observe();
   }
 
   // -- the stage ---------------------------------------------------------------------------------------------
@@ -281,7 +302,7 @@ export class RoomPlayer extends StagePlayer {
   }
 
   get hasOwnStory() {
-    return this.session.name === 'leading' || this.session.name === 'behind';
+    return this.session.name === 'telling' || this.session.name === 'behind';
   }
 
   /** Whether the position must not move: the room is paused, cannot be reached, or is executing a command of this page. */
@@ -298,39 +319,12 @@ export class RoomPlayer extends StagePlayer {
 
   tick() {
     const {time} = this;
-    this.observe(true);
+    this.observe();
     if (this.isSuspended) this.tickedAt = this.now();
     else super.tick(this.hasOwnStory ? Infinity : this.ctx.store.ledTo);
-    if (!this.isSuspended && !this.hasOwnStory) this.catchUp();
-    this.noteSight();
-    if (this.hasOwnStory) this.reporter.progress(this.time !== time);
-  }
-
-  /** A follower that was hidden or away jumps to the driver's position, which is the time of a held room. It waits until that
-   * time has advanced since the beat was announced. */
-  catchUp() {
-    const {ledTo, transport} = this.ctx.store;
-    const {beats, index, elapsedMs: shownMs} = this.state;
-    if (!this.mirrored?.holds || this.mirrored !== transport.story) return;
-    const announcedAt = (this.mirrored.behind ? this.mirrored.until : undefined) ?? transport.now;
-    if (ledTo <= announcedAt) return;
-    const elapsedMs = msUntil(beats[index], ledTo);
-    if (elapsedMs - shownMs > MAX_LAG_MS) this.send({type: 'load', beats, index, elapsedMs});
-  }
-
-  /** A message that repeats the position, as after a driver's reload, brings nothing new to see or read. */
-  noteSight() {
-    const {sight, ctx} = this;
-    const {time} = ctx.playhead.shown;
-    const shown = ctx.showing.names.map(name => /** @type {const} */ ([name, this.narrationOf(name)]));
-    if (this.isLast) this.familiar.noteAll(this.state.beats, this.now());
-    this.familiar.note(shown[0]?.[1]?.key ?? '', this.now(), this.isLast);
-    const sentences = shown.map(([, it]) => it && it.key + it.from).join();
-    if (sentences !== sight.sentences) {
-      const texts = shown.map(([name, it]) => (it && this.textOf(name, it)) || '');
-      this.idleSince = this.now() + Math.max(...texts.map(text => (text ? readingTime(text) : 0)));
-    } else if (time !== sight.time) this.idleSince = Math.max(this.idleSince, this.now());
-    this.sight = {time, sentences};
+    if (!this.isSuspended && !this.hasOwnStory) catchUp(this);
+    this.patience.note();
+    if (this.hasOwnStory) this.reporter.progress(this.time === time ? 0 : undefined);
   }
 
   get directed() {
@@ -358,7 +352,7 @@ export class RoomPlayer extends StagePlayer {
    * on its way.
    * @param {string} service */
   narrationOf(service) {
-    const isInDoubt = this.isPreparing && this.plan && !this.ctx.store.future;
+    const isInDoubt = this.session.name === 'waiting' && this.plan && !this.ctx.store.future;
     if (isInDoubt || this.ctx.playhead.pending.length) return undefined;
     const narration = super.narrationOf(service);
     return this.lastSentence ? this.lastSentence.of(service, narration) : narration;
@@ -369,21 +363,6 @@ export class RoomPlayer extends StagePlayer {
   }
   get isLast() {
     return this.index === this.count - 1;
-  }
-
-  /** Whether the beats of a story are on their way. */
-  get isPreparing() {
-    const {name, purpose} = this.session;
-    return name === 'requesting' && purpose !== 'upcoming';
-  }
-
-  /** The key of the sentence that says what the viewer is waiting for, or ''. */
-  get awaited() {
-    const {playhead} = this.ctx;
-    if (this.now() - this.idleSince < PATIENCE_MS || !playhead.following || !playhead.playing) return '';
-    if (this.isPreparing) return 'beat.awaits.result';
-    if (this.holder !== 'other' || this.hasOwnStory || this.policy.expectsPauses()) return '';
-    return this.mayGoOn && this.isOnThisTab ? 'beat.awaits.driver.take-over' : 'beat.awaits.driver';
   }
 
   // -- what the viewer does ----------------------------------------------------------------------------------
@@ -403,18 +382,18 @@ export class RoomPlayer extends StagePlayer {
   async press(type) {
     const hasEnded = this.state.name === 'ended';
     this.isRereading ||= type === 'back';
-    if (type === 'back' && hasEnded && this.plan) this.dispatch({type: 'lead-again'});
+    if (type === 'back' && hasEnded && this.plan) this.dispatch({type: 'tell-again'});
     else if (!this.hasOwnStory && this.mayGoOn) await this.ask('resume');
     if (this.hasOwnStory) {
-      this.hasGoneBack ||= type === 'back' && this.session.name === 'leading';
+      this.hasGoneBack ||= type === 'back' && this.session.name === 'telling';
       this.send({type});
-    } else if (type === 'back' && !this.isPreparing) this.goBackAlone();
+    } else if (type === 'back' && this.session.name !== 'offline') goBackAlone(this);
   }
 
   /** Goes back to the moment at which the current sentence's messages are in flight. If this page drives the room's playback,
    * the room is already past that moment, so `hasGoneBack` is set. */
   park() {
-    this.hasGoneBack ||= this.session.name === 'leading';
+    this.hasGoneBack ||= this.session.name === 'telling';
     super.park();
   }
 
@@ -435,17 +414,8 @@ export class RoomPlayer extends StagePlayer {
    * @param {import('./types.js').Origin} origin @param {number} time */
   reopen(origin, time) {
     const position = {index: 0, time, hasGoneBack: false, isBack: false};
-    this.bookmark.update({origin, shown: [], count: 1, ...position, place: this.place, life: this.ctx.store.room.life});
+    this.bookmark.update({origin, shown: [], count: 1, ...position, hasEnded: false});
     this.ask('resume');
-  }
-
-  /** Only the beats whose events have all come are replayed. A later command can have the time of the last one. */
-  goBackAlone() {
-    const {ledTo, head} = this.ctx.store;
-    const known = this.state.beats.filter(beat => endOf(beat) <= ledTo);
-    const beats = known.map(beat => ({...beat, waits: false, lastSeq: head}));
-    const index = Math.max(0, Math.min(beats.length, this.index) - 1);
-    if (beats.length) replay(this.ctx, beats, {index, isBack: true, origin: this.origin});
   }
 
   /** @param {import('./session.js').Purpose} purpose @param {unknown} [details] @returns {Promise<boolean>} false if it has failed,
@@ -457,20 +427,10 @@ export class RoomPlayer extends StagePlayer {
 
   /** Plays the story of this page's commands. @param {Commands} commands */
   async playAction(commands) {
-    const {seen, hasWaited} = commands;
-    const why = hasWaited ? 'beat.late.waited' : 'beat.late';
-    if (seen && this.hasMissed(seen, commands)) this.ctx.actions.notice(this.ctx.i18n.t(why));
+    sayIfLate(this.ctx, commands);
     if (!this.ctx.playhead.following) this.ctx.playhead.follow(); // a replay can stand at the present
     bringStoryIntoView();
     await this.ask('action', commands);
-  }
-
-  /** Whether a viewer's commands have met another situation than the one that the viewer saw.
-   * @param {At} seen @param {Commands} commands */
-  hasMissed(seen, {events: [first], branch}) {
-    const isEarlier = (this.ctx.store.event(first)?.time ?? Infinity) < seen.time; // another command has ended the story
-    if (seen.branch !== branch || isEarlier) return true;
-    return !this.lookout.isUneventful(seen.seq, first) && hasMovedOn(this.ctx, seen.seq, first);
   }
 
   /** Plays beats from the past on this page alone. A story that this page leads waits meanwhile. @param {Beat[]} beats */
@@ -484,7 +444,7 @@ export class RoomPlayer extends StagePlayer {
     return this.ask('leap', holds);
   }
 
-  /** Lets the room run on without a story. */
+  /** Ends this page's story. */
   cancel() {
     this.dispatch({type: 'cancel'});
   }
@@ -492,18 +452,6 @@ export class RoomPlayer extends StagePlayer {
   /** Followers play at the driver's pace, so they are told a new one. */
   paceChanged() {
     if (this.hasOwnStory) this.reporter.position();
-  }
-
-  /** What is known of the story that is to be resumed: this tab's own, or else the room's.
-   * @returns {import('./bookmark.js').Mark|null} */
-  get interrupted() {
-    const {mark} = this.bookmark;
-    const {story} = this.ctx.store.transport;
-    if (!story?.holds || !story.origin) return mark;
-    if (mark?.place === this.place && mark.origin.after >= story.origin.after) return mark; // else a command's answer was lost
-    const {origin, count, position: index = 0, until: time = 0} = story;
-    const shown = story.steps.map(fromWire);
-    return {origin, shown, count, index, time, hasGoneBack: index < shown.length - 1, isBack: false, place: this.place};
   }
 
   /** The invitations that are the natural next question, once the result is on screen. @param {string} service */

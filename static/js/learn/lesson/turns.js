@@ -160,7 +160,7 @@ export class Turns {
   /** The message that starts the clock after a move can be lost with the connection. */
   playResumed() {
     const {id, name, purpose} = this.player.session;
-    if (name !== 'leading' || purpose !== 'resume' || id === this.resumed || this.player.isFinished) return;
+    if (name !== 'telling' || purpose !== 'resume' || id === this.resumed || this.player.isFinished) return;
     this.resumed = id;
     if (!this.ctx.playhead.playing) this.play();
   }

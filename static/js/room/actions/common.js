@@ -72,17 +72,17 @@ function isWhatIf(ctx, text) {
 /** Gives commands that have one story together. They leave in one message, so all arrive or none, and its answer carries the look-ahead.
  * @param {Ctx} ctx @param {string[]} texts at least one
  * @param {object} [how]
- * @param {boolean} [how.hasWaited] whether the room has run on for their sake
+ * @param {At} [how.waitedSince] the moment of the press, if the room has run on for their sake
  * @param {string} [how.button] the name of the large button that gives them
  * @param {boolean} [how.isArranged] whether their story opens with one sentence about all of them
  * @param {boolean} [how.isRepeat] whether the steps before `after` have just been told
  * @param {boolean} [how.isUntimed] whether their moment does not matter
  * @param {import('../../core/wire.js').Sending & {commands?: number}} [how.after] the room skips to that moment for the last command, or
  *   for the last `commands` commands, and the story begins there */
-export function experiment(ctx, texts, {hasWaited, isUntimed, after, button, ...story} = {}) {
+export function experiment(ctx, texts, {waitedSince, isUntimed, after, button, ...story} = {}) {
   const at = moment(ctx);
   const isAimed = !after && !isUntimed && !ctx.playhead.pending.length; // commands that follow others cannot be late
-  const seen = isAimed && !at && ctx.playhead.mayDrive ? seenMoment(ctx) : undefined;
+  const seen = isAimed && !at && ctx.playhead.mayDrive ? (waitedSince ?? seenMoment(ctx)) : undefined;
   const {commands = 1, ...sending} = after ?? {};
   const [before, [text, ...also]] = [texts.slice(0, -commands), texts.slice(-commands)];
   /** @type {CommandOptions} */ const more = {action: newAction(ctx, [], button)};
@@ -93,7 +93,7 @@ export function experiment(ctx, texts, {hasWaited, isUntimed, after, button, ...
   return withStory(ctx, text, more, at, done => {
     const setup = after && done.before;
     const first = (setup ? done.first : (done.before?.[0] ?? done.first)) ?? 1;
-    return {...story, events: [first, done.seq], setup, seen, hasWaited};
+    return {...story, events: [first, done.seq], setup, seen, hasWaited: Boolean(waitedSince)};
   });
 }
 
@@ -179,7 +179,7 @@ export function tellsStories(ctx) {
  * @param {At} [at] */
 async function send(ctx, text, more, at) {
   const {playhead} = ctx;
-  const seen = !at && playhead.directed ? {seen: seenMoment(ctx)} : {};
+  const seen = !at && (playhead.directed || ctx.store.isLed) ? {seen: seenMoment(ctx)} : {};
   const pending = [...(more.before ?? []), ...(more.after && more.before ? [] : [text])].map(it =>
     playhead.addPending(it),
   );

@@ -8,7 +8,17 @@ import {cutOffLeader} from '../../core/cutoff.js';
 import {pendingRequests, withPlannedCrashes} from '../../core/pending.js';
 import {isStuck} from '../../lenses/shared/scene.js';
 import {rowOfBoth} from './both.js';
-import {ASKS, branchOff, experiment, isDetour, mayAct, onService, playerOf, tellsStories} from './common.js';
+import {
+  ASKS,
+  branchOff,
+  experiment,
+  isDetour,
+  mayAct,
+  onService,
+  playerOf,
+  seenMoment,
+  tellsStories,
+} from './common.js';
 import {isAsking, policyOf} from './detour.js';
 import {hasPatientClients, withRetry} from './patient-clients.js';
 import {PLACES, isPossible, isRepair, kindOf, labelOf, rowOf, withWhatIf} from './places.js';
@@ -189,6 +199,7 @@ async function give(ctx, lens, invitation) {
   if (mayAct(ctx) !== true) await branchOff(ctx);
   if (ctx.hands?.marks.length) await ctx.hands.goOn();
   finishOpenStory(ctx, lens, invitation);
+  const seen = seenMoment(ctx);
   const readiness = await untilReady(ctx, lens, invitation);
   if (readiness === 'never') return;
   const now = clusterNow(ctx, lens, viewToActOn(ctx));
@@ -197,7 +208,7 @@ async function give(ctx, lens, invitation) {
   if (found.some(text => ASKS.test(text))) noteAsking(ctx);
   const after = invitation.run(now).length > 1 ? invitation.after?.(now) : undefined;
   await experiment(ctx, found, {
-    hasWaited: readiness === 'later',
+    waitedSince: readiness === 'later' ? seen : undefined,
     isUntimed: invitation.isUntimed,
     isArranged: invitation.isArranged,
     button: invitation.name,

@@ -27,7 +27,6 @@ class RecordedRoom {
 
   newLine() {
     return new BegunLine(Promise.resolve(this.recording), {
-      hasStories: true,
       file: async run => run,
       reach: (_begun, _seq, time) => this.makeRoom(time),
       open: () => connect(this.ctx.connection.url),

@@ -137,7 +137,7 @@ async function beginDetour(ctx, touch) {
   await ctx.actions.run('time.stop');
   await ctx.actions.run(...touch);
   const player = await playerOf(ctx);
-  if (ctx.hands?.collectsMarks && player.session.name === 'following') await player.ask('upcoming');
+  if (ctx.hands?.collectsMarks && !player.hasOwnStory) await player.ask('upcoming');
 }
 
 /** @param {Ctx} ctx @param {Stages} stages */

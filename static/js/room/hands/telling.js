@@ -5,7 +5,7 @@ import {WITH_TREE} from '../../core/showing.js';
 import {beatsUntil, withLeadIn, withoutWait} from '../../figure/story/past.js';
 import {planOf} from '../../figure/story/plan.js';
 import {replay} from '../../figure/story/replay.js';
-import {lookAhead} from '../../figure/story/sources.js';
+import {lookAhead} from '../../figure/story/lookout.js';
 import {isSameTab, tabOnScreen, turnTo} from './tabs.js';
 
 /** @import {Ctx} from '../../types.js' */

@@ -39,13 +39,8 @@ async function takeBackAction(ctx, {id, time, marks, tab}, instead) {
   const {store, connection, showing, playhead, story, hands} = ctx;
   const interrupted = originAt(loggedActions(store).slice(0, -1), time);
   const runsOn = !instead && !marks.length && !interrupted && !story?.led && hands?.mode !== 'stopped';
-  const isPaused = hands?.mode === 'arranging';
-  await carefully(ctx, options => {
-    const undoing = connection.send({type: 'undo', action: id, marks: instead ?? marksAfterUndo(marks), ...options});
-    if (runsOn && !isPaused) playhead.transport('play'); // sent together, or the picture would stop for a round trip
-    return undoing;
-  });
-  if (runsOn && isPaused) playhead.transport('play'); // only now, because a refused Undo must not end a pause
+  const undo = {action: id, marks: runsOn ? null : (instead ?? marksAfterUndo(marks))};
+  await carefully(ctx, options => connection.send({type: 'undo', ...undo, ...options}));
   if (!showing.names.includes(tab[0]) || showing.picture !== tab[1]) {
     showing.choose(...tab);
     ctx.actions.notice(ctx.i18n.t('hands.undone.here'));

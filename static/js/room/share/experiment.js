@@ -12,7 +12,7 @@ import {loadShipped} from '../../figure/story/library.js';
 import {endOf} from '../../figure/story/motion.js';
 import {planOf} from '../../figure/story/plan.js';
 import {actionsToTell, loadQuestion, questionOf} from '../../figure/story/question.js';
-import {lookAhead} from '../../figure/story/sources.js';
+import {lookAhead} from '../../figure/story/lookout.js';
 import {readJournal, roomSource, scenarioSource, withTree} from '../../pages/share/sources.js';
 import {loggedActions} from '../actions/action-log.js';
 import {moment, seenMoment} from '../actions/common.js';

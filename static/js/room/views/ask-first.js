@@ -50,9 +50,9 @@ class AskFirst {
 
   /** A verdict outlasts its story, until the viewer does something else. @param {Guess} guess */
   followStory(guess) {
-    const {player, telling, arrangement} = this.ctx.playhead;
+    const {player, pending, arrangement} = this.ctx.playhead;
     const isSame = guess.story === this.story;
-    if (guess.isJudged ? telling || arrangement || (!isSame && player?.beat) : telling) return this.show(null, null);
+    if (pending.length || (guess.isJudged && (arrangement || (!isSame && player?.beat)))) return this.show(null, null);
     if (guess.isJudged || !isSame || !player?.beat) return;
     const {beats} = player.state;
     const hasAnswer = Boolean(answerIn(beats.slice(0, player.index + 1)));

@@ -9,7 +9,7 @@ import {FAULTS} from '../../core/events.js';
 import {COMPARISON} from '../../core/showing.js';
 import {endOf} from '../../figure/story/motion.js';
 import {leadIn, planOf} from '../../figure/story/plan.js';
-import {lookAhead} from '../../figure/story/sources.js';
+import {lookAhead} from '../../figure/story/lookout.js';
 
 /** @import {Ctx} from '../../types.js' */
 /** @import {Narration} from '../../figure/story/types.js' */

@@ -39,7 +39,7 @@ export class RoomStories {
 
   /** @param {RoomPlayer} player */
   start(player) {
-    player.observe(false); // it resumes an interrupted story
+    player.observe(); // it resumes an interrupted story
     adoptStudentsStories(this.desk, player);
     this.ctx.playhead.addView({draw: () => this.tellClaim(player)});
     this.become('idle');
