@@ -380,8 +380,6 @@
  * @property {string} name
  * @property {string} icon
  * @property {(now: ClusterNow) => string[]|string} run the commands it stands for, or the key of the reason why not now
- * @property {{when: (now: ClusterNow) => boolean, run: (now: ClusterNow) => string[]}} [then] what follows
- *   its request, and when
  * @property {boolean} [isArranged] whether its story opens with one sentence about all its faults
  * @property {(now: ClusterNow) => {message: string, count: number, rule?: string, commands?: number}} [after] the last of several commands is
  *   given when the service has sent `count` messages of that type; `commands` is the number of last commands given together

@@ -17,6 +17,7 @@ from app.rooms.room import Room
 from app.settings import Settings
 from app.sim.config import ClusterConfig
 from app.sim.errors import Refused
+from app.sim.events import Sent
 from app.sim.previews import first_room
 from app.sim.scenario import read_file
 from app.sim.timeline import Timeline
@@ -473,3 +474,16 @@ def test_a_spent_restart_does_not_stay_under_the_mouse(browser: Browser, crashes
     visitor.aim_at(restart)
     press(visitor, restart)
     assert list(visitor.page.names.values()) == ["write", "cut", "crash-leader", "interrupt-write"]
+
+
+@pytest.mark.parametrize("service", ["saga", "tcc"])
+def test_a_crash_half_way_comes_with_the_first_answer_in_one_press(browser: Browser, service: str) -> None:
+    visitor = settled_visitor(browser, service, speed="double")
+    visitor.look("Crash the coordinator half-way")
+    assert visitor.look_until(lambda: visitor.page.beat == f"conclusion.{service}.half-way", 60), visitor.said
+    branch = visitor.room.tree.current
+    events = branch.timeline.events(1, branch.timeline.head)
+    answer = next(it for it in events if it.kind == "send" and Sent(*it.body).type in ("Stepped", "Tried"))
+    assert [it.time for it in events if it.kind == "crash"] == [answer.time]
+    assert len(branch.actions) == 1
+    assert visitor.untrue == {}

@@ -29,10 +29,7 @@ export function rowOfBoth(sides, now) {
 /** Both sides' commands. Where they differ in how they break something, the first side's way counts.
  * @param {Invitation[]} pair @param {Side[]} sides @returns {Invitation} */
 export function together(pair, sides) {
-  const [{then, after}] = pair;
-  const holds =
-    (/** @type {(one: Invitation, now: ClusterNow) => unknown} */ test) => (/** @type {ClusterNow} */ now) =>
-      pair.every((one, i) => test(one, sides[i].sees(now)));
+  const [{after}] = pair;
   return {
     ...pair[0],
     run(now) {
@@ -44,8 +41,7 @@ export function together(pair, sides) {
       const commands = first.map(text => withTrapOf(second, text)).toSpliced(place, 0, ...asks);
       return withWriteOf(sides[1].lens.isStore ? second : first, commands);
     },
-    isReady: holds((one, now) => one.isReady?.(now) ?? true),
-    then: then && {run: now => then.run(sides[0].sees(now)), when: holds((one, now) => one.then?.when(now))},
+    isReady: now => pair.every((one, i) => one.isReady?.(sides[i].sees(now)) ?? true),
   };
 }
 

@@ -215,15 +215,13 @@ async function give(ctx, lens, invitation) {
     after: after && {...after, service: lens.service},
   });
   await keepPlaying(ctx);
-  const {then} = invitation;
-  if (then && found.some(text => ASKS.test(text))) follow(ctx, lens, then, now.client);
 }
 
 /** Whether a press gives its commands at several moments, so that it cannot join an arrangement.
  * @param {Ctx} ctx @param {Lens} lens @param {Invitation} invitation */
 function needsTime(ctx, lens, invitation) {
   const now = clusterNow(ctx, lens, viewToActOn(ctx));
-  return Boolean(invitation.then || (invitation.run(now).length > 1 && invitation.after?.(now)));
+  return invitation.run(now).length > 1 && Boolean(invitation.after?.(now));
 }
 
 /** A fault becomes a mark. A request joins the marks, and time goes on.
@@ -295,23 +293,6 @@ async function untilReady(ctx, lens, invitation) {
   if (!goesOn || !isPossible(invitation, clusterNow(ctx, lens, view))) player.cancel();
   if (!goesOn) ctx.actions.notice(ctx.i18n.t('invitation.busy'));
   return goesOn ? 'later' : 'never';
-}
-
-/** The rest of an invitation, as soon as its moment has come. At a quick pace that is over before the page knows of it.
- * @param {Ctx} ctx @param {Lens} lens @param {NonNullable<Invitation['then']>} then @param {string} client that has asked */
-function follow(ctx, lens, then, client) {
-  const {store, actions, i18n} = ctx;
-  const {branch} = store;
-  const leave = store.subscribe(() => {
-    if (store.branch !== branch) return leave();
-    const view = viewToActOn(ctx);
-    const now = clusterNow(ctx, lens, view);
-    const isDue = then.when(now);
-    if (!isDue && view?.nodes[client]?.services[lens.client]?.state?.pending) return;
-    leave();
-    if (!isDue) return actions.notice(i18n.t('invitation.too-late'));
-    experiment(ctx, then.run(now)).catch(error => actions.notice(actions.explain(error)));
-  });
 }
 
 /** A value from 1 to 9 that no client is writing or has just written, so that a sentence about it means one request.

@@ -12,7 +12,7 @@ const IN_ROW = 3;
  * @param {Invitation[]} usual the actions on offer while nothing is broken
  * @param {Invitations} all @returns {Invitation|undefined} */
 export function bestOf(usual, all) {
-  const timed = usual.filter(one => one.after || one.then);
+  const timed = usual.filter(one => one.after);
   const isOf = (/** @type {string} */ kind) => (/** @type {Invitation} */ one) => kindOf(one.name, all) === kind;
   const whatIf = usual.find(({name}) => name === all.whatIf?.name);
   return whatIf ?? timed.find(isOf('cut')) ?? timed[0] ?? usual.find(isOf('crash')) ?? usual[0];

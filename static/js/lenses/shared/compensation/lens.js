@@ -1,6 +1,6 @@
 /** What the pictures of TCC and sagas share: accounts without locks, a coordinator, and participants that may fail. */
 
-import {invitation, invitations, lastFollower} from '../../invitations.js';
+import {crashLeader, faultDuring, invitation, invitations, lastFollower} from '../../invitations.js';
 import {isReady, refusal, refusalLook, sayAccount, transferPill, transferring} from '../transactions/money.js';
 import {limits} from '../transactions/situations.js';
 
@@ -46,7 +46,7 @@ export function compensationLens(base, free, answer, outcome) {
     messageKey: m => (m.type === answer ? `${answer}.${m.fields.ok ? 'yes' : 'no'}` : base.messageKey(m)),
     pill: transferPill(base),
     refuses: result => result !== 'committed',
-    invitations: invitations([transfer, failLast(transfer), crashHalfWay(transfer)], transfer),
+    invitations: invitations([transfer, failLast(transfer), crashHalfWay(transfer, answer)], transfer),
   };
 }
 
@@ -69,29 +69,12 @@ const failLast = transfer =>
     {isReady},
   );
 
-/** When the first participant has done its part, and nobody has decided yet. @param {Invitation} transfer */
-const crashHalfWay = transfer =>
-  invitation('crash-half-way', 'close', s => (s.leader ? transfer.run(s) : 'actions.why.no-leader'), {
-    isReady,
-    then: {
-      when: isHalfWay,
-      run: s => [`crash ${s.leader}`],
-    },
-  });
-
-/** The coordinator knows a transaction that is not over, and of that one thing has been done. @param {import('../../../types.js').ClusterNow} s */
-function isHalfWay(s) {
-  const {sagas, transactions = {}} = s.state(s.leader);
-  const going = sagas ?? transactions;
-  return s.up.some(id =>
-    Object.entries(s.state(id).statement ?? s.state(id).steps ?? {}).some(
-      ([txn, done]) => txn in going && isOnlyFirstStep(done),
-    ),
-  );
-}
-
-/** A reservation, or a first step, that is all that has been done. @param {any} done */
-const isOnlyFirstStep = done => (Array.isArray(done) ? done.length === 1 : done.status === 'done' && done.number === 1);
+/** The coordinator crashes when the first participant has done its part and answered, so that nobody has decided yet.
+ * @param {Invitation} transfer @param {string} answer that participant's message */
+const crashHalfWay = (transfer, answer) => ({
+  ...faultDuring('crash-half-way', transfer, crashLeader, () => ({message: answer, count: 1})),
+  isReady,
+});
 
 /** Leaves out that the coordinator is gone, if the conclusion says the same.
  * @param {import('../../../figure/story/types.js').Cue[]} cues @param {import('../../../figure/story/run.js').Run} run */
