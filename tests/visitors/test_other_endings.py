@@ -200,6 +200,33 @@ def test_the_other_ending_is_offered_only_at_the_answer_and_undone_like_any_acti
     assert (it.ask("mode"), it.line.view()["network"]["rules"]) == ("arranging", [])
 
 
+def marks_of(it: Arranger) -> tuple[wire.Mark, ...]:
+    return it.visitor.room.tree.current.arrangement or ()
+
+
+@pytest.mark.parametrize("service", ["raft", "paxos"])
+def test_undo_of_an_other_ending_brings_back_exactly_the_visitors_marks(browser, service):
+    it = arranged(browser, service, reached=1)
+    own = marks_of(it)
+    assert len(all_endings(it)) > 1
+    it.run("hands.undo")
+    assert marks_of(it) == own
+
+
+def test_undo_of_an_other_ending_brings_back_no_marks_after_an_action_that_had_none(browser):
+    it = Arranger(browser, "raft")
+    it.begin(next(iter(it.visitor.page.names.values())))
+    while it.rest() and not any(m["type"] == "AppendEntries" for m in it.ask("touchable")):
+        it.run("story.go")
+    it.run("story.speed", "read")
+    it.do(("node.click", it.servers[0]))
+    assert offer(it)
+    it.do(OTHER_ENDING)
+    it.run("hands.undo")
+    assert marks_of(it) == ()
+    assert it.line.view()["network"]["rules"] == []
+
+
 def test_quick_presses_of_next_do_not_pass_the_answer_before_a_retry(browser):
     it = asking(browser, "raft", "AppendEntries", room=room_that_retries())
     leader, *followers = it.servers

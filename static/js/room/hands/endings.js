@@ -140,7 +140,7 @@ export async function repeatFor(ctx, {commands: added, keepsSilences}) {
   /** @type {Mark[]} */
   const own = marks.length
     ? marks.filter(mark => !isTimer(mark)).map(mark => ({...mark, commands: repeated(mark.commands)}))
-    : [{kind: 'command', target: '', commands: kept}];
+    : [{kind: 'ending', target: '', commands: kept}]; // the visitor has made no marks, so Undo brings none back
   /** @type {Mark[]} */
   const again = [...own.filter(mark => mark.commands.length), {kind: 'ending', target: '', commands: added}];
   const view = store.viewAt(origin.since);

@@ -23,8 +23,10 @@ export function servicesOf(marks, serviceOfMessage) {
   });
 }
 
-/** A lone action is gone after Undo. A compound one returns as marks, without the request that has sent it off. @param {Mark[]} marks */
-export const marksAfterUndo = marks => (isCompound(marks) ? marks.filter(({kind}) => kind !== 'request') : []);
+/** A lone action is gone after Undo. A compound one returns as the marks that the visitor has made. So the request that has sent
+ * it off stays away, and so does all that an other ending has added. @param {Mark[]} marks */
+export const marksAfterUndo = marks =>
+  isCompound(marks) ? marks.filter(({kind}) => kind !== 'request' && kind !== 'ending') : [];
 
 /** @param {Mark[]} marks @param {Mark[]} others */
 export const isSameMarks = (marks, others) => `${marks.map(it => it.commands)}` === `${others.map(it => it.commands)}`;
