@@ -20,7 +20,7 @@ function room(events, more = {}) {
   };
   const t = (key, {node}) => `${node} ${key.split('.').at(-1)}`;
   const i18n = {t, parts: (key, params) => [{text: t(key, params)}], ruleKey: (_, name) => name, lang: () => 'en'};
-  const playhead = {now: 0, wall: () => playhead.now, services: [], pending: [], shown: {}};
+  const playhead = {now: 0, wall: () => playhead.now, services: [], pending: [], activity: {}, shown: {}};
   const lenses = {of: () => ({weight: name => (name === 'wins' ? 4 : 1)})};
   const ctx = {store, i18n, playhead, lenses, story: {}, showing: {names: ['raft']}, ...more};
   const said = [];
@@ -80,13 +80,24 @@ test('beside a lesson’s card nothing is a turn', () => {
 });
 
 test('after a fault, background requests are still routine, and other stories are not', () => {
-  const floor = {speech: {kind: 'beat', parts: [{text: 'words'}]}, topic: ''};
+  const speech = {kind: 'beat', parts: [{text: 'words'}], beat: ''};
   let beat = {};
-  const narrator = {voices: new Map([['raft', {floor}]]), narrationOf: () => beat};
+  const narrator = {speechOf: () => speech, narrationOf: () => beat};
   const {heard} = room({b1: []}, {narrator, story: {background: true}});
   const levelOf = (topic, told) => {
-    [floor.topic, beat] = [topic, told];
+    [speech.beat, beat] = [topic, told];
     return heard(0, {down: true}).split(':')[0];
   };
   assert.deepEqual([levelOf('write', {client: 'c1'}), levelOf('election', {})], ['event', 'story']);
+});
+
+test('a scenario’s sentence that a story tells is not heard again as an event', () => {
+  const speech = {kind: 'beat', parts: [{text: 'It begins.'}], beat: 'first'};
+  const narrator = {speechOf: () => speech, narrationOf: () => ({event: 2})};
+  const {heard, playhead} = room(
+    {b1: [{seq: 2, kind: 'say', service: '', why: [], body: [{en: 'It begins.'}]}]},
+    {narrator},
+  );
+  Object.assign(playhead, {roomPlayer: {}, directed: {}});
+  assert.deepEqual([heard(1), heard(2), heard(2)], ['story: It begins.', '', '']);
 });

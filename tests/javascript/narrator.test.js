@@ -6,7 +6,7 @@ import test from 'node:test';
 import {decodeEvent} from '../../static/js/core/reduce.js';
 import {piece} from '../judge/page.js';
 import {Clock, makeContext} from '../judge/theatre.js';
-import {textOf} from '../../static/js/figure/narrator/floor.js';
+import {textOf} from '../../static/js/figure/narrator/speech.js';
 import {Caption} from '../../static/js/figure/caption.js';
 import {told} from './told.js';
 
@@ -31,14 +31,16 @@ async function narrating(events, config = run.config) {
   Object.assign(ctx.store, {branch: 'b1', ensure() {}});
   ctx.store.range = (from, to) => events.filter(({seq}) => from <= seq && seq <= to);
   ctx.story.meet('welcome.raft');
-  const at = (event, {view = run.view, playing = false} = {}) => {
-    ctx.narrator.tick(
-      {view: {...view, seq: event.seq}, seq: event.seq, event, time: view.time, live: true, playing},
-      {},
-    );
+  const at = (event, {view = run.view, playing = false, time = view.time, changed = {}} = {}) => {
+    ctx.narrator.tick({view: {...view, seq: event.seq}, seq: event.seq, event, time, live: true, playing}, changed);
     return textOf(ctx.narrator.speechOf('raft').parts);
   };
-  return {ctx, clock, at};
+  /** Shows the same moment for a while. */
+  const stay = (ms, ...moment) => {
+    for (const end = clock.now + ms; clock.now < end; clock.now += 100) at(...moment);
+    return at(...moment);
+  };
+  return {ctx, clock, at, stay};
 }
 
 test('who goes to another branch is told how things stand there, and not what happened last', async () => {
@@ -61,14 +63,13 @@ test('where time leaps to a moment at which nothing happens here, what was told 
 });
 
 test('the welcome stays until it has been read, and comes once', async () => {
-  const {ctx, clock, at} = await narrating([]);
+  const {ctx, at, stay} = await narrating([]);
   ctx.story.known.clear();
   const welcome = at(head, {playing: true});
   assert.equal(ctx.narrator.speechOf('raft').kind, 'welcome');
-  clock.now = 3000;
-  assert.equal(at(head, {playing: true}), welcome);
-  clock.now = 60_000;
-  assert.match(at(head, {playing: true}), /leads term 1/);
+  assert.equal(stay(3000, head, {playing: true}), welcome);
+  assert.ok(!ctx.story.known.has('welcome.raft'), 'it has not been read yet');
+  assert.match(stay(2000, head, {playing: true}), /leads term 1/);
   assert.ok(ctx.story.known.has('welcome.raft'));
 });
 
@@ -87,33 +88,30 @@ test('who turns to another tab is told that its faults are those of all tabs, fo
     [ISOLATED, /^All tabs .* the partition applies here too/],
     [crashed(ISOLATED), /^All tabs .* n4 is down and the network is partitioned/],
   ]) {
-    const {ctx, clock, at} = await narrating([]);
+    const {ctx, at, stay} = await narrating([]);
     const turn = () => {
-      ctx.narrator.voices = new Map([['paxos', {}]]);
+      ctx.narrator.stages = new Map([['paxos', {}]]);
     };
     assert.doesNotMatch(at(head, {view, playing: true}), /All tabs/, 'the first tab');
     turn();
     assert.match(at(head, {view, playing: true}), words);
-    clock.now = 2000;
-    assert.match(at(head, {view, playing: true}), words);
+    assert.match(stay(2000, head, {view, playing: true}), words);
     assert.doesNotMatch(at(head, {playing: true}), /All tabs/, 'all is well again');
     turn();
     at(head, {view, playing: true});
-    clock.now = 60_000;
-    assert.doesNotMatch(at(head, {view, playing: true}), /All tabs/, 'it has been read');
+    assert.doesNotMatch(stay(10_000, head, {view, playing: true}), /All tabs/, 'it has been read');
   }
 });
 
 test('a repair by the room is told once, when the picture has come to it', async () => {
-  const {ctx, clock, at} = await narrating([]);
+  const {ctx, at, stay} = await narrating([]);
   const repair = {seq: head.seq + 1, kind: 'command', body: ['restart n4'], service: '', why: [], patch: []};
   ctx.store.event = seq => (seq === repair.seq ? repair : undefined);
-  at(head, {playing: true});
+  stay(10_000, head, {playing: true});
   ctx.store.transport.repair = repair.seq;
   assert.doesNotMatch(at(head, {playing: true}), /repairs itself/);
   assert.match(at(repair, {playing: true}), /repairs itself after a while\. It has just restarted n4/);
-  clock.now = 60_000;
-  assert.doesNotMatch(at(repair, {playing: true}), /repairs itself/);
+  assert.doesNotMatch(stay(10_000, repair, {playing: true}), /repairs itself/);
 });
 
 test("without a story, a scenario's latest sentence is shown, and never one that is over", async () => {
@@ -144,10 +142,10 @@ test('the playhead ticks the narrator, and drawing a caption decides nothing', a
   const caption = new Caption(piece(), ctx, narrator);
   const shown = {...playhead.shown, view: ISOLATED, seq: head.seq, event: head, playing: true};
   caption.draw(shown, {all: true});
-  assert.deepEqual([caption.words.textContent, narrator.voices.size], ['', 0]);
+  assert.deepEqual([caption.words.textContent, narrator.stages.size], ['', 0]);
   playhead.resolve = () => shown;
   playhead.present(0);
-  assert.ok(narrator.voices.get('raft').floor.until > 0);
+  assert.ok(narrator.isGreeting);
   caption.draw(shown, {});
   assert.match(caption.words.textContent, /n1/);
 });
@@ -167,5 +165,102 @@ test('in a paused room, a restart takes the place of what happened before it', a
   at(head);
   at(elected);
   at(sent);
-  assert.equal(ctx.narrator.voices.get('raft').floor.topic, `b1 ${restart.seq} en`);
+  assert.equal(ctx.narrator.stages.get('raft').remarks.remark.event, restart);
+});
+
+const PLAYING = {playing: true};
+const says = (...sentences) =>
+  sentences.map((en, i) => ({seq: i + 1, kind: 'say', service: '', why: [], body: [{en}]}));
+const crash = (seq, node) => ({seq, kind: 'crash', node, service: '', body: [], why: [], patch: []});
+
+/** Gives the page a story about Raft. Its sentence is whatever `words` is set to. */
+function storyIn({playhead}, hasOwnStory = true) {
+  const state = {name: 'playing', beats: [{narrations: {raft: {}}}]};
+  const narrationOf = () => (player.words ? {from: 0, key: '', params: {}, words: {en: player.words}} : undefined);
+  const player = {words: '', state, hasOwnStory, session: {}, narrationOf};
+  playhead.roomPlayer = player;
+  return player;
+}
+
+test('a welcome is known once the viewer has acted', async () => {
+  const {ctx, at} = await narrating([]);
+  ctx.story.known.clear();
+  at(head, PLAYING);
+  assert.match(at(head, {playing: true, changed: {hand: true}}), /leads term 1/);
+  assert.ok(ctx.story.known.has('welcome.raft'));
+});
+
+test('a story has to wait for any remark, but only for its first reading', async () => {
+  const {ctx, at, stay} = await narrating([]);
+  at(head, PLAYING);
+  assert.ok(ctx.narrator.isGreeting);
+  stay(10_000, head, PLAYING);
+  assert.ok(!ctx.narrator.isGreeting);
+  stay(10_000, head, {playing: true, view: ISOLATED});
+  assert.match(at(head, PLAYING), /leads term 1/);
+  assert.ok(!ctx.narrator.isGreeting);
+});
+
+test('while the page waits, its last sentence stays, and no remark takes an empty caption', async () => {
+  const {ctx, at, stay} = await narrating([]);
+  const {activity} = ctx.playhead;
+  activity.presses = 1;
+  assert.equal(at(head, PLAYING), '');
+  const player = storyIn(ctx);
+  player.words = 'The third sentence.';
+  assert.equal(at(head, PLAYING), 'The third sentence.');
+  ctx.playhead.roomPlayer = null;
+  ctx.store.branch = 'b2';
+  assert.equal(stay(10_000, head, PLAYING), 'The third sentence.');
+  activity.presses = 0;
+  assert.match(at(head, PLAYING), /leads term 1/);
+});
+
+test('the sentence before stays until the first one of a story begins', async () => {
+  const {ctx, at} = await narrating([]);
+  const before = at(head, PLAYING);
+  const player = storyIn(ctx);
+  assert.equal(at(head, {playing: true, view: ISOLATED}), before);
+  player.words = 'The first sentence.';
+  assert.equal(at(head, PLAYING), 'The first sentence.');
+});
+
+test('a follower gets no remark between a command and its first sentence', async () => {
+  const {ctx, at} = await narrating([]);
+  const player = storyIn(ctx, false);
+  player.words = 'The last result.';
+  at(head, PLAYING);
+  Object.assign(player, {words: '', state: {...player.state, name: 'ended'}, beat: {}});
+  ctx.store.transport.story = {holds: true, steps: []};
+  assert.equal(at(head, {playing: true, view: ISOLATED}), 'The last result.');
+  ctx.store.transport.story.steps = [{beats: {paxos: {}}}];
+  assert.match(at(head, PLAYING), /leads term 1/, 'the story is about another tab');
+});
+
+test('nothing of a sentence stays under another picture of the same protocol', async () => {
+  const {ctx, at} = await narrating([]);
+  ctx.showing = {names: ['raft'], picture: ''};
+  at(head, PLAYING);
+  ctx.playhead.activity.presses = 1;
+  ctx.showing.picture = 'tree';
+  assert.equal(at(head, PLAYING), '');
+});
+
+test('a scenario opens with the sentence with which its story begins, and that story need not wait', async () => {
+  const events = says('Five servers start.', 'None of them leads.');
+  const {ctx, stay} = await narrating(events, {scenario: 'x'});
+  ctx.store.you = {role: 'driver'};
+  assert.equal(stay(100, events[1], {playing: true, time: 0}), 'Five servers start.');
+  assert.ok(!ctx.narrator.isGreeting);
+});
+
+test('event by event, a sentence is read however fast time runs, and the weightiest news follows', async () => {
+  const events = [crash(100, 'n4'), crash(550, 'n2'), {...elected, seq: 560}];
+  const {ctx, at, stay} = await narrating(events);
+  ctx.story.events = true;
+  ctx.lens.weight = () => 2;
+  const beat = seq => ({seq, kind: 'send', service: 'raft', why: []});
+  for (const seq of [100, 300, 500, 600]) assert.match(at(beat(seq), PLAYING), /n4 crashes/);
+  const heard = new Set(Array.from({length: 200}, () => stay(100, beat(600), PLAYING)));
+  assert.match([...heard].join('|'), /n4 crashes.*\|n2 crashes.*\|.*becomes the leader/);
 });

@@ -3,7 +3,7 @@
 import './page.js';
 import {readFileSync} from 'node:fs';
 import {plainText, readingTime} from '../../static/js/core/reading.js';
-import {textOf} from '../../static/js/figure/narrator/floor.js';
+import {textOf} from '../../static/js/figure/narrator/speech.js';
 import {directedBeats, loadDirector, scriptedBeats} from '../../static/js/figure/player/lines.js';
 import {TapePlayer} from '../../static/js/figure/player/tape-player.js';
 import {endOf, fromStart, isSilent, linesOfRun} from '../../static/js/figure/player/tape.js';

@@ -13,7 +13,7 @@ import {Playhead} from '../../static/js/core/playhead.js';
 import {Store} from '../../static/js/core/store.js';
 import {Story} from '../../static/js/core/story.js';
 import {teachWords} from '../../static/js/core/words.js';
-import {textOf} from '../../static/js/figure/narrator/floor.js';
+import {textOf} from '../../static/js/figure/narrator/speech.js';
 import {Narrator} from '../../static/js/figure/narrator/narrator.js';
 
 /** Wall ms between two frames of the browser. */
@@ -104,7 +104,6 @@ export async function play(run, lang, look) {
       {
         wall: clock.now,
         sentence: textOf(ctx.narrator.speechOf(lens.service).parts),
-        told: ctx.narrator.voices.get(lens.service).floor.topic,
         shown,
         view: shown.view,
       },

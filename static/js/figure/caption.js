@@ -2,11 +2,11 @@
 
 import {wantsDetails} from './choice.js';
 import {button, h, hide, replace, text} from '../core/dom.js';
-import {textOf} from './narrator/floor.js';
+import {textOf} from './narrator/speech.js';
 import {colouredWords} from './stage/wording.js';
 
 /** @typedef {import('../types.js').Ctx} Ctx */
-/** @typedef {import('./narrator/floor.js').Speech} Speech */
+/** @typedef {import('./narrator/speech.js').Speech} Speech */
 
 export class Caption {
   /** @param {HTMLElement} root @param {Ctx} ctx @param {import('./narrator/narrator.js').Narrator} narrator */

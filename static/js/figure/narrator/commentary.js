@@ -10,7 +10,7 @@ import {isOf} from '../../core/steps.js';
 import {serviceName} from '../../core/words.js';
 import {reasonsToTell, weightiestEvent} from '../stage/weight.js';
 import {partsOf} from '../stage/wording.js';
-import {textOf} from './floor.js';
+import {textOf} from './speech.js';
 
 /** @import {Level} from '../../core/announcer.js' */
 /** @import {Ctx, Event as TraceEvent, Shown, View} from '../../types.js' */
@@ -62,10 +62,14 @@ export class Commentary {
 
   /** @param {Shown} shown */
   draw(shown) {
-    if (!shown.view || this.ctx.playhead.pending.length) return; // the server's answer will say which events are one's own
+    const {pending, activity} = this.ctx.playhead;
+    if (!shown.view || pending.length || activity.isWaiting) return; // the server's answer will say which events are one's own
     this.isDisturbed ||= hasFaults(shown.view);
     const isTold = this.tellBeats();
-    const others = this.news(shown).filter(event => !this.own.delete(event) && this.isOnStage(event));
+    const isSentence = (/** @type {TraceEvent} */ {kind, seq, service}) =>
+      !this.ctx.story?.events && (kind === 'say' || seq === this.ctx.narrator?.narrationOf(service)?.event);
+    const isNews = (/** @type {TraceEvent} */ event) => this.isOnStage(event) && !(isTold && isSentence(event));
+    const others = this.news(shown).filter(event => !this.own.delete(event) && isNews(event));
     const turns = this.cardSpeaks ? [] : others.filter(event => !isTold && this.isTurn(event));
     this.turns = [...new Set([...this.turns, ...turns.map(event => this.sentence(event))])].slice(-MOST_TURNS);
     const rest = [...(this.next ? [this.next] : []), ...others.filter(event => !turns.includes(event))];
@@ -130,9 +134,9 @@ export class Commentary {
   tellBeats() {
     const {narrator, showing, story, playhead} = this.ctx;
     for (const service of showing.names) {
-      const {speech, topic} = narrator?.voices.get(service)?.floor ?? {};
-      if (speech?.kind !== 'beat' || !topic || topic === this.beats.get(service)) continue;
-      this.beats.set(service, topic);
+      const speech = narrator?.speechOf(service);
+      if (!speech?.beat || speech.beat === this.beats.get(service)) continue;
+      this.beats.set(service, speech.beat);
       const isOwn = Boolean(playhead.roomPlayer?.plan?.stories[service]?.conclusion.length);
       const isRoutine = !isOwn && Boolean(narrator?.narrationOf(service)?.client);
       const isNews = !story?.background || (this.isDisturbed && !isRoutine);

@@ -1,122 +1,79 @@
-/** Tells events: one or two short sentences, in the words of the rules that fired. */
+/** The remarks about events: one or two short sentences, in the words of the rules that fired. */
 
 import {isChangedClaim} from '../../core/claims.js';
 import {isBefore} from '../../core/laws.js';
 import {isOf} from '../../core/steps.js';
-import {
-  KIND_WEIGHT,
-  WORTH_TELLING,
-  reasonsToTell,
-  weightOf,
-  weightiestEvent,
-  weightiestReason,
-} from '../stage/weight.js';
+import {KIND_WEIGHT, WORTH_TELLING, reasonsToTell, weightOf, weightiestReason} from '../stage/weight.js';
 import {partsOf, sourceOf} from '../stage/wording.js';
 
-/** @typedef {import('../../types.js').Shown} Shown */
-/** @typedef {import('../../types.js').Event} TraceEvent */
+/** @import {Ctx, Event as TraceEvent} from '../../types.js' */
+/** @import {Moment, Remark} from './remarks.js' */
 
 /** The number of events before the shown one that are searched for one that is worth telling. */
-const LOOK_BACK_EVENTS = 240;
-/** The least wall time for which words stay when something weightier comes up. */
-const GLANCE_MS = 1400;
+export const LOOK_BACK_EVENTS = 240;
 
-export class EventTeller {
-  /** @param {import('../../types.js').Ctx} ctx @param {import('./floor.js').Floor} floor */
-  constructor(ctx, floor) {
-    this.ctx = ctx;
-    this.floor = floor;
-    /** The branch and the event of the previous picture. */
-    this.branch = '';
-    this.seen = 0;
-    /** The last event that was shown under a story. A law that broke before it is no news afterwards. */
-    this.narrated = 0;
-  }
+/** A scenario's sentence, or a broken law. @param {TraceEvent} event */
+const isGrave = ({kind}) => KIND_WEIGHT[kind] >= KIND_WEIGHT.say;
 
-  /** Gives the floor to the event that deserves it now. Unless `byEvent`, only a scenario's sentences and broken laws do.
-   * @param {Shown} shown @param {boolean} byEvent @param {boolean} isScripted @returns {boolean} whether there is one */
-  tell(shown, byEvent, isScripted) {
-    const least = byEvent ? WORTH_TELLING : KIND_WEIGHT.say;
-    const event = shown.playing ? this.whilePlaying(shown, least, isScripted) : byEvent && this.atRest(shown);
-    this.seen = shown.seq;
-    if (event) this.say(event);
-    return Boolean(event);
-  }
+/** While time runs: the news by weight, and then earlier events, the latest first. While it stands: the event on screen, or
+ * one before it that says more. @param {Ctx} ctx @param {Moment} moment @returns {Remark[]} */
+export function eventRemarks(ctx, moment) {
+  const {event, live, playing, since} = moment;
+  const isOwn = !playing && event && concerns(ctx, event);
+  if (isOwn && (!live || event.why.length)) return [remarkOn(ctx, event)];
+  const recent = standing(ctx, moment, it => it.kind === 'restart' || weightOf(it, ctx.lenses) >= WORTH_TELLING);
+  const rank = (/** @type {TraceEvent} */ it) =>
+    playing && it.seq > since ? (it.kind === 'say' ? Number.MAX_VALUE : weightOf(it, ctx.lenses)) : -1;
+  return [...recent.sort((a, b) => rank(b) - rank(a)), ...(isOwn ? [event] : [])].map(it => remarkOn(ctx, it));
+}
 
-  /** The weightiest event since the previous picture, if what is said has been read.
-   * @param {Shown} shown @param {number} least @param {boolean} isScripted @returns {TraceEvent|undefined} */
-  whilePlaying({seq}, least, isScripted) {
-    const {store, lenses, playhead} = this.ctx;
-    const {floor, seen} = this;
-    const now = playhead.wall();
-    if (seq < seen || seq - seen > LOOK_BACK_EVENTS || this.branch !== store.branch || !floor.topic) {
-      if (isScripted && seq) store.ensure(seq); // its latest sentence may lie before the page's first event
-      return this.afterJump(seq, least, now);
-    }
-    const events = store.range(seen + 1, seq).filter(e => this.concerns(e));
-    const {event, weight} = weightiestEvent(events, lenses, least);
-    const said = events.findLast(e => e.kind === 'say');
-    if (said) {
-      floor.begin(now, Math.max(weight, KIND_WEIGHT.say)); // a broken law that it explains does not interrupt it
-      return said;
-    }
-    const mayInterrupt = weight > floor.weight && now > floor.since + GLANCE_MS;
-    if (!event || (now < floor.until && !mayInterrupt)) return undefined;
-    floor.begin(now, weight);
-    return event;
-  }
+/** The events that are told even to somebody who wants the situation. @param {Ctx} ctx @param {Moment} moment */
+export const graveNews = (ctx, moment) =>
+  standing(ctx, moment, it => it.seq > moment.since && isGrave(it)).map(it => remarkOn(ctx, it));
 
-  /** Somebody who comes from another moment is told the latest event that weighs enough.
-   * @param {number} seq @param {number} least @param {number} now */
-  afterJump(seq, least, now) {
-    this.branch = this.ctx.store.branch;
-    const latest = this.latestWorthTelling(seq, least);
-    this.floor.topic = '';
-    this.floor.begin(now, latest?.kind === 'say' ? KIND_WEIGHT.say : 0);
-    const isOld = latest?.kind === 'violation' && latest.seq <= this.narrated && this.narrated <= seq;
-    return isOld ? undefined : latest;
-  }
+/** A scenario's first sentence, while the story that begins with it is still to come.
+ * @param {Ctx} ctx @param {Moment} moment @returns {Remark|undefined} */
+export function prelude(ctx, {time, seq, live, isScripted, isStepping}) {
+  const {store, story, playhead} = ctx;
+  const tellsStories = story && !story.led && !story.events && playhead.paced && playhead.mayDrive;
+  if (time || !live || !isScripted || isStepping || !tellsStories || store.transport.story?.holds) return undefined;
+  const said = store.range(1, seq).find(({kind}) => kind === 'say');
+  return said && {...remarkOn(ctx, said), isPrelude: true};
+}
 
-  /** The event at which time stands still, or one before it that says more. @param {Shown} shown */
-  atRest({event, live, seq}) {
-    this.floor.until = 0;
-    if (event && !this.concerns(event)) return this.latestWorthTelling(seq);
-    return !live || event?.why.length ? event : (this.latestWorthTelling(seq) ?? event);
-  }
+/** The recent events whose words still hold, the latest first. A scenario's sentence ends all before it, and a restart
+ * may have made the words of any light one false.
+ * @param {Ctx} ctx @param {Moment} moment @param {(event: TraceEvent) => boolean} isWorthTelling */
+function standing(ctx, {seq, told}, isWorthTelling) {
+  const first = Math.max(1, seq - LOOK_BACK_EVENTS);
+  const events = [...(told && told.seq < first ? [told] : []), ...ctx.store.range(first, seq)];
+  const worthy = events.filter(it => isWorthTelling(it) && concerns(ctx, it));
+  const [said, restart] = ['say', 'restart'].map(kind => worthy.findLastIndex(it => it.kind === kind));
+  return worthy.filter((it, i) => i >= said && (i >= restart || isGrave(it))).reverse();
+}
 
-  /** A restart weighs nothing, but takes the place of an earlier event, whose words it may have made false.
-   * @param {number} seq @param {number} [least] */
-  latestWorthTelling(seq, least = WORTH_TELLING) {
-    const recent = this.ctx.store.range(Math.max(1, seq - LOOK_BACK_EVENTS), seq);
-    const latest = recent.findLast(e => this.concerns(e) && weightOf(e, this.ctx.lenses) >= least);
-    if (!latest || KIND_WEIGHT[latest.kind] >= KIND_WEIGHT.say) return latest;
-    return recent.findLast(e => e.kind === 'restart' && e.seq > latest.seq && this.concerns(e)) ?? latest;
-  }
+/** Whether an event is of this stage's service, or of the machines and the network; a broken law only where the stage
+ * shows laws. @param {Ctx} ctx @param {TraceEvent} event */
+function concerns({store, lens, playhead, narrator}, event) {
+  if (event.kind === 'say' && (isChangedClaim(store) || narrator?.script)) return false; // a class's script says it
+  if (event.kind === 'violation' && (lens.hidesLaws || isBefore(playhead, event.seq))) return false;
+  return isOf(event, [lens.service, lens.client]);
+}
 
-  /** Whether an event is of this stage's service, or of the machines and the network; a broken law only where the stage
-   * shows laws. @param {TraceEvent} event */
-  concerns(event) {
-    if (event.kind === 'say' && isChangedClaim(this.ctx.store)) return false;
-    const {lens, playhead, narrator} = this.ctx;
-    if (event.kind === 'say' && narrator?.script) return false; // a class's script says it
-    if (event.kind === 'violation' && (lens.hidesLaws || isBefore(playhead, event.seq))) return false;
-    return isOf(event, [lens.service, lens.client]);
-  }
+/** @param {Ctx} ctx @param {TraceEvent} event @returns {Remark} */
+function remarkOn(ctx, event) {
+  const topic = `${ctx.store.branch} ${event.seq}`;
+  return {topic, key: topic, event, speech: () => speechOn(ctx, event)};
+}
 
-  /** @param {TraceEvent} event */
-  say(event) {
-    const {ctx, floor} = this;
-    const topic = `${ctx.store.branch} ${event.seq} ${ctx.i18n.lang()}`;
-    if (topic === floor.topic) return;
-    const {reasons} = reasonsToTell(event, ctx.lenses);
-    floor.topic = topic;
-    floor.say({
-      kind: 'event',
-      parts: partsOf(ctx, event, reasons),
-      brief: reasons.length > 1 ? partsOf(ctx, event, [weightiestReason(event, reasons, ctx.lenses)]) : undefined,
-      source: sourceOf(ctx, event, reasons),
-      service: event.service,
-    });
-    floor.keepUntilRead();
-  }
+/** @param {Ctx} ctx @param {TraceEvent} event @returns {import('./speech.js').Speech} */
+function speechOn(ctx, event) {
+  const {reasons} = reasonsToTell(event, ctx.lenses);
+  return {
+    kind: 'event',
+    parts: partsOf(ctx, event, reasons),
+    brief: reasons.length > 1 ? partsOf(ctx, event, [weightiestReason(event, reasons, ctx.lenses)]) : undefined,
+    source: sourceOf(ctx, event, reasons),
+    service: event.service,
+  };
 }

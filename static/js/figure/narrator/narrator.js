@@ -1,21 +1,27 @@
 /**
- * The narrator of a page finds the words for the moment on screen: the sentence of the present beat (figure/story), or else
- * an event or the situation. Lessons and a class's lecture draw their own sentences instead. The playhead ticks it first.
- * It does not move the picture, but a story waits for its welcome (`isGreeting`), and a viewer's picture for its sentence
- * (figure/story/rests.js).
+ * The narrator of a page finds the words under each stage: a story's sentence (figure/story), or else a remark (remarks.js).
+ * Lessons and a class's lecture draw their own sentences instead. The playhead ticks it first. It does not move the picture,
+ * but a story that begins by itself waits for a remark (`isGreeting`), and so does a viewer's picture (figure/story/rests.js).
  */
 
 import {isChangedClaim} from '../../core/claims.js';
-import {SILENCE} from './floor.js';
-import {Voice} from './voice.js';
+import {partsOfNarration} from '../stage/wording.js';
+import {RemarkPlayer} from './remark-player.js';
+import {SILENCE} from './speech.js';
 
-/** @typedef {import('../../types.js').Ctx} Ctx */
+/** @import {Changed, Ctx, Shown} from '../../types.js' */
+/** @import {Speech} from './speech.js' */
+/** What is said under one stage, and the picture that the stage had when it began.
+ * @typedef {{speech: Speech, remarks: RemarkPlayer, picture: unknown}} Stage */
+
+/** A story has the caption, but no words for this picture. @type {Speech} */
+const WORDLESS = {kind: 'beat', parts: [], source: ''};
 
 export class Narrator {
   /** @param {Ctx} ctx */
   constructor(ctx) {
     this.ctx = ctx;
-    /** One for each stage, by service. @type {Map<string, Voice>} */ this.voices = new Map();
+    /** By service. @type {Map<string, Stage>} */ this.stages = new Map();
     /** Makes the trail under a caption. @type {((root: HTMLElement, ctx: Ctx) => {draw: () => boolean})|null} */
     this.trail = null;
     /** Words the marks that stand, if there are any.
@@ -27,22 +33,80 @@ export class Narrator {
     ctx.playhead.narrator = this;
   }
 
-  /** @param {import('../../types.js').Shown} shown @param {import('../../core/playhead.js').Changed} changed
-   * @returns {boolean} whether any words have changed */
+  /** @param {Shown} shown @param {Changed} changed @returns {boolean} whether any words have changed */
   tick(shown, changed) {
-    const services = this.ctx.showing?.names ?? [this.ctx.lens.service];
-    const hasTurned = this.voices.size > 0;
-    for (const service of this.voices.keys()) if (!services.includes(service)) this.voices.delete(service);
-    if (!shown.view) return false;
+    const {ctx, stages, isScripted} = this;
+    const {names = [ctx.lens.service], picture} = ctx.showing ?? {};
+    const before = [...stages.keys()];
+    for (const [service, stage] of stages)
+      if (!names.includes(service) || stage.picture !== picture) stages.delete(service);
+    const {view} = shown;
+    if (!view) return false;
     let isNew = this.script?.tick(shown) ?? false;
-    for (const service of services) {
-      const voice = this.voices.get(service) ?? new Voice(contextOf(this.ctx, service), this, hasTurned);
-      const before = voice.floor.speech;
-      this.voices.set(service, voice);
-      voice.tick(shown, changed);
-      isNew ||= voice.floor.speech !== before;
+    for (const service of names) {
+      const stage = stages.get(service) ?? this.open(service, {...shown, view}, before);
+      stage.remarks.follow({...shown, view}, changed, isScripted);
+      const speech = this.choose(stage);
+      if (JSON.stringify(speech) === JSON.stringify(stage.speech)) continue;
+      stage.speech = speech;
+      isNew = true;
     }
     return isNew;
+  }
+
+  /** @param {string} service @param {Shown & {view: import('../../types.js').View}} shown
+   * @param {string[]} before the services that were on stage until now */
+  open(service, shown, before) {
+    const {ctx, isScripted} = this;
+    const hasTurned = before.length > 0 && !before.includes(service);
+    const moment = {...shown, branch: ctx.store.branch, since: shown.seq, isScripted, isStepping: false, hasTurned};
+    const remarks = new RemarkPlayer(contextOf(ctx, service), moment);
+    const stage = {speech: SILENCE, remarks, picture: ctx.showing?.picture};
+    this.stages.set(service, stage);
+    return stage;
+  }
+
+  /** Decides the caption. @param {Stage} stage @returns {Speech} */
+  choose({speech: last, remarks}) {
+    const {playhead, story} = this.ctx;
+    const {isWaiting} = playhead.activity;
+    if (isWaiting && last.parts.length) return last;
+    const told = story?.events ? undefined : (this.question(remarks) ?? this.sentence(remarks, last));
+    if (told) remarks.giveWay();
+    return told ?? (isWaiting ? (remarks.speakPrelude() ?? last) : remarks.speak());
+  }
+
+  /** What the marks ask. @param {RemarkPlayer} remarks @returns {Speech|undefined} */
+  question({moment}) {
+    const parts = this.readMarks?.(moment.view);
+    return parts ? {kind: 'beat', parts, source: ''} : undefined;
+  }
+
+  /** The story's sentence. Until its first one begins, the one before stays. A follower's picture shows a command before its
+   * story has come, so a remark cannot stay there. @param {RemarkPlayer} remarks @param {Speech} last @returns {Speech|undefined} */
+  sentence({ctx, moment: {view, loading}}, last) {
+    const {service} = ctx.lens;
+    const narration = this.narrationOf(service);
+    const parts = narration && !loading && partsOfNarration(ctx, narration, view);
+    if (parts) return {kind: 'beat', parts, source: '', beat: `${narration.from} ${narration.key} ${narration.event}`};
+    const isOver = narration && !loading; // its situation has passed, or it is about another picture
+    if (this.isHeld(service) && !ctx.playhead.roomPlayer?.hasOwnStory)
+      return last.kind === 'beat' && !isOver ? last : WORDLESS;
+    return this.isUnderWay(service) && !isOver ? last : undefined;
+  }
+
+  /** Whether a story holds the room that is about this service, or may be. @param {string} service */
+  isHeld(service) {
+    const {holds, steps = []} = this.ctx.store.transport.story ?? {};
+    const isAbout = !steps.length || steps.some(({beats}) => service in beats);
+    return Boolean(holds) && isAbout && this.ctx.playhead.following && !this.lacksPlayer;
+  }
+
+  /** Whether the page plays a story with sentences about this service. @param {string} service */
+  isUnderWay(service) {
+    const {player, following} = this.ctx.playhead;
+    const isOn = player && (following ? player.state.name !== 'ended' : player.isRunning);
+    return Boolean(isOn && player.state.beats.some(({narrations = {}}) => service in narrations));
   }
 
   /** The story's sentence under the stage of a service, if there is one. @param {string} service */
@@ -50,10 +114,9 @@ export class Narrator {
     return this.ctx.playhead.player?.narrationOf(service);
   }
 
-  /** Whether a welcome or an aside is still being read. */
+  /** Whether a remark is being read for the first time. */
   get isGreeting() {
-    const now = this.ctx.playhead.wall();
-    return [...this.voices.values()].some(({floor}) => floor.speech.kind === 'welcome' && now < floor.until);
+    return [...this.stages.values()].some(({remarks}) => remarks.isNew);
   }
 
   /** Whether a scenario tells its own story, event by event. In a class, `script` tells it instead. */
@@ -64,7 +127,7 @@ export class Narrator {
 
   /** What is said under the stage of a service. @param {string} service */
   speechOf(service) {
-    return this.voices.get(service)?.floor.speech ?? SILENCE;
+    return this.stages.get(service)?.speech ?? SILENCE;
   }
 }
 

@@ -6,7 +6,7 @@ import {serviceName, roleAndEra} from '../../core/words.js';
 import {summaryOf} from '../board/summary.js';
 import {presentIn} from '../stage/direction.js';
 import {moneyLine} from '../stage/reading.js';
-import {textOf} from './floor.js';
+import {textOf} from './speech.js';
 
 /** @import {Ctx, Shown, View} from '../../types.js' */
 /** @import {Board, Operation} from '../../lenses/shared/boards/types.js' */

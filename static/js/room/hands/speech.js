@@ -2,7 +2,7 @@
  * other ending. */
 
 import {announce, announceHint, holdAnnouncements} from '../../core/announcer.js';
-import {textOf} from '../../figure/narrator/floor.js';
+import {textOf} from '../../figure/narrator/speech.js';
 
 /** @import {Ctx} from '../../types.js' */
 
