@@ -18,9 +18,9 @@ def button(place: Page | Locator, key: str, **params: object) -> Locator:
 
 
 def press(place: Page | Locator, key: str) -> None:
-    """Press a button by keyboard. Unlike a click, a key does not wait until the button has settled."""
-    page = place if isinstance(place, Page) else place.page
-    button(place, key).and_(page.locator(":not(.settling)")).first.press("Enter")
+    """Press a button by keyboard. Unlike a click, a key does not wait until the button is enabled."""
+    expect(button(place, key).first).to_be_enabled()
+    button(place, key).first.press("Enter")
 
 
 def choose_answer(phone: Page, words: str) -> None:
@@ -63,7 +63,8 @@ def ask(lead: Page, question: str, kind: str = "choices", choices: str = "") -> 
 
 def _press_reveal(lead: Page) -> None:
     offered = button(lead, "class.step.reveal").or_(button(lead, "class.step.votes"))
-    offered.and_(lead.locator(":not(.settling)")).press("Enter")
+    expect(offered).to_be_enabled()
+    offered.press("Enter")
 
 
 def reveal(lead: Page, count: int = 1, of: int = 1) -> None:

@@ -32,8 +32,6 @@ class Hands:
         self.caption = page.locator(".caption-words")
         self.pause = page.locator(".hands .pause")
         self.next = page.locator(".forward-button")
-        self.settled = page.locator(".forward-button:not(.settling)")
-        """The forward button, once it takes presses again. Unlike a click, a key does not wait for that."""
         page.locator(".hands:not([hidden])").wait_for(state="attached")  # a question may cover it
 
     def start_over(self) -> None:
@@ -45,7 +43,7 @@ class Hands:
     def touch(self, target: Locator) -> None:
         """Whatever lies on top in the target's middle gets the touch."""
         self.touches += 1
-        self.page.locator(".forward-button.settling").wait_for(state="detached")
+        expect(target.and_(self.next).and_(self.page.locator('[aria-disabled="true"]'))).to_have_count(0)
         box = target.bounding_box()
         assert box
         has_finger = self.page.evaluate("navigator.maxTouchPoints")
@@ -94,7 +92,7 @@ class Hands:
         expect(target).to_have_attribute("aria-pressed", "true")
 
     def go(self) -> None:
-        self.page.locator(GO_ON).wait_for()  # it settles only from then on
+        self.page.locator(GO_ON).wait_for()
         self.touch(self.next)
         expect(self.page.locator(".is-stopped")).to_have_count(0)
         self.begun()

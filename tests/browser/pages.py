@@ -265,7 +265,6 @@ def large_button(page: Page, name: str) -> Locator:
     button = page.locator(", ".join(f'.invitation[data-action$=".{it}"]' for it in names))
     page.locator(".invitation-list:not(.outdated)").wait_for(state="attached")
     button.wait_for(state="attached")
-    page.locator(".forward-button.settling").wait_for(state="detached")
     if button.is_visible():
         return button
     if page.locator(".try").is_visible():

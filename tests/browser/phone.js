@@ -16,7 +16,7 @@ globalThis.testPhone = (() => {
 
   function canBeTapped(el) {
     const box = boxOf(el);
-    const isOnTop = y => el.matches('.settling') || el.contains(document.elementFromPoint(box.x + box.width / 2, y));
+    const isOnTop = y => el.contains(document.elementFromPoint(box.x + box.width / 2, y));
     return isInWindow(box) && isOnTop(box.top + 3) && isOnTop(box.bottom - 3);
   }
 

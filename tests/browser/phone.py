@@ -29,16 +29,12 @@ class Phone:
 
     def tap(self, selector: str) -> dict[str, float]:
         """Return the box that was tapped."""
-        self.settle()
         target = self.page.locator(selector).filter(visible=True).first
+        target.and_(self.page.locator('.forward-button[aria-disabled="true"]')).wait_for(state="detached")
         box: dict[str, float] = target.evaluate("el => testPhone.target(el)")
         assert box, f"{selector} is out of sight at {self.page.url}"
         self.page.touchscreen.tap(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)
         return box
-
-    def settle(self) -> None:
-        """For half a second after it has changed its meaning, the forward button takes no tap."""
-        self.page.locator(".forward-button.settling").wait_for(state="detached")
 
     def tap_next(self) -> None:
         box = self.tap(self._next)
@@ -49,7 +45,6 @@ class Phone:
     def look(self, is_playing: bool = True) -> None:
         """While something plays, the picture and Next must also be where they were before."""
         drawn(self.page)
-        self.settle()
         for fault in self.page.evaluate("is => testPhone.faults(is)", is_playing):
             self.note(fault)
         if is_playing and self.has(self._next):

@@ -45,7 +45,7 @@ def choose(page: Page, action: str) -> None:
 
 def hear_the_answer(hands: Hands) -> None:
     wait_to_hear(hands.page, QUESTION)
-    hands.settled.press("Enter")
+    hands.next.press("Enter")
     hands.begun()
     wait_to_hear(hands.page, "Playing.")
     wait_to_hear(hands.page, hands.story()[-1])
@@ -142,7 +142,7 @@ def ask_for_the_other_ending(hands: Hands) -> str:
     expect(page.locator(OTHER_ENDING)).to_have_attribute("aria-disabled", "false")
     question = f"{QUESTION[:-1]}, and {hands.next.inner_text().removeprefix('What if ')}"
     page.evaluate("spoken.length = 0")
-    hands.settled.press("Enter")
+    hands.next.press("Enter")
     wait_to_hear(page, "; nobody hears")
     assert spoken(page)[0].startswith(question)
     assert "rule" not in " ".join(spoken(page))

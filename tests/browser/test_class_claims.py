@@ -16,7 +16,7 @@ NOTE_LABELS = """
     if (label && label !== labels.at(-1)) labels.push(label);
   }).observe(document, {subtree: true, childList: true, characterData: true});
 """
-COMING, NEXT, BACK = (text(key) for key in ("class.story.coming", "story.go", "class.detour.plan"))
+COMING, NEXT, BACK = (text(key) for key in ("story.next", "story.go", "class.detour.plan"))
 
 
 @pytest.fixture

@@ -80,7 +80,7 @@ def test_the_editor_lists_the_sentences_that_the_desk_tells(open_page, served, n
         said = forward(lead).inner_text(), caption(lead).inner_text()
         lead.keyboard.press("PageDown")
         wait_until(lambda said=said: said != (forward(lead).inner_text(), caption(lead).inner_text()))
-        expect(forward(lead)).not_to_have_text(TEXTS["class.story.coming"])
+        expect(forward(lead)).not_to_have_text(TEXTS["story.next"])
     go_on.click()
     expect(forward(lead)).to_have_text(TEXTS["story.go"])
     told = "p => p.state.beats.flatMap(b => Object.entries(b.narrations).map(it => p.textOf(...it)))"

@@ -7,7 +7,7 @@ from tests.browser.held import CONTEXT, crash, on_lesson, skip_prediction
 from tests.browser.pages import text_of
 from tests.browser.test_predictions import expect_quiet, quieten
 
-COMING, PREDICT = text_of("class.story.coming"), text_of("class.predict.ask")
+COMING, PREDICT = text_of("story.next"), text_of("class.predict.ask")
 DELAY_COMMANDS = f"""() => {{
   const {{connection}} = {CONTEXT};
   const send = connection.command.bind(connection);
@@ -53,11 +53,9 @@ def test_a_press_right_after_a_click_keeps_the_crash(open_page, served):
     lead.evaluate(DELAY_COMMANDS)
     lead.locator('[data-node="n3"]').click()
     expect(lead.locator(".k-next .primary")).to_have_text(COMING)
-    lead.evaluate(RECORD, ".k-next .primary")
     lead.keyboard.press("PageDown")
     lead.evaluate("release()")
-    expect(lead.locator(".k-next .primary")).to_have_text(PREDICT)
-    assert set(lead.evaluate("seen")) <= {COMING, PREDICT}
+    expect(lead.locator(".k-question")).to_be_visible()  # the press has waited for its turn
     assert held.session.state.detour
 
 

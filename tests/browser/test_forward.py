@@ -131,7 +131,7 @@ def test_space_stops_time_on_the_button_that_began_the_story(enter):
     expect(hands.pause).to_have_attribute("aria-pressed", "false")
     hands.pause.press("Enter")
     expect(hands.next).to_have_text(TEXTS["time.go"])
-    hands.settled.press("Enter")
+    hands.next.press("Enter")
     expect(hands.pause).to_have_attribute("aria-pressed", "false")
     page.keyboard.press("Space")
     expect(hands.pause).to_have_attribute("aria-pressed", "true")
@@ -184,13 +184,7 @@ def test_quick_presses_of_next_stop_at_the_answer(enter):
     wait_to_hear(page, hands.next.inner_text())
     dress(page, (320, 568))
     assert hands.next.bounding_box()["height"] == 44
-    hands.settled.wait_for()
-    playhead = page.evaluate_handle(f"{CONTEXT}.playhead")
-    playhead.evaluate("it => { window.wall = it.wall; it.wall = () => 0 }")  # just after the last press
-    hands.next.press("Enter")
-    expect(hands.next).to_have_attribute("aria-disabled", "true")
     expect(hands.caption).to_have_text(answer)
-    playhead.evaluate("it => { it.wall = wall }")
     hands.next.click()
     expect(hands.caption).to_contain_text("nobody hears")
 

@@ -192,7 +192,7 @@ def test_the_keyboard_reaches_everything(open_page: OpenPage, room: Room) -> Non
     page.wait_for_function(f"() => {CONTEXT}.hands?.collectsMarks")
     page.keyboard.press("c")  # time stands still in a story, so the restart is planned
     expect(page.locator(".plan")).to_have_count(1)
-    page.locator(".forward-button:not(.settling)").press("Enter")
+    page.locator(".forward-button").press("Enter")
     expect(page.locator('.node.crashed[data-node="n1"]')).to_have_count(0)
     page.locator("#stage").focus()
     page.keyboard.press("?")

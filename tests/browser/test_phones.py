@@ -121,7 +121,7 @@ def test_a_tab(open_page: OpenPage, served: Served, name: str, size: Size, lang:
     phone.tap(".places summary")
     phone.tap(f'.lens-tab:text-is("{name}")')
     expect(page.locator("#where")).to_have_text(name)
-    page.wait_for_selector(f'.forward-button:not(.settling)[data-action^="invitation.{TABS[name]}."]')
+    page.wait_for_selector(f'.forward-button[data-action^="invitation.{TABS[name]}."]')
     page.wait_for_selector(".zt-znode" if name == "Znodes" else ".stage-svg:not(.awaits-lens) .node")
     phone.look()
     for place in (1, 3):

@@ -67,7 +67,7 @@ def heal(page: Page) -> None:
     page.wait_for_function(f"() => {CONTEXT}.hands?.collectsMarks")  # until then, the key would heal at once
     page.keyboard.press("h")
     page.locator('[data-action="hands.clear"]').wait_for()
-    page.locator(f"{GO_ON}:not(.settling)").click()
+    page.locator(GO_ON).click()
 
 
 def click_node(page: Page, node: str, **options: Any) -> None:

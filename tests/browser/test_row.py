@@ -37,7 +37,7 @@ UNFIT = """maxLines => [...document.querySelectorAll('#controls :is(button, summ
   return lines > maxLines + 0.5 || inner.left < outer.left || inner.right > outer.right;
 }).map(el => el.textContent)"""
 NEXT = '.forward-button[data-action="story.go"]'
-TURN = f'{NEXT}.awaited:not(.settling), .forward-button:not({NEXT}, [aria-disabled="true"], .settling)'
+TURN = f'{NEXT}.awaited, .forward-button:not({NEXT}, [aria-disabled="true"])'
 
 
 def look(page: Page, size: Size) -> Any:
@@ -71,7 +71,7 @@ def test_no_control_moves_or_wraps_through_a_story(
         page.locator(".invitation-list:not(.outdated)").wait_for(state="attached")
         take_fresh_copy(page)
         expect(page.locator(".trail-marks")).to_be_hidden()
-        page.locator('.forward-button.invitation[aria-disabled="false"]:not(.settling)').wait_for()
+        page.locator('.forward-button.invitation[aria-disabled="false"]').wait_for()
         assert look(page, size) == places, tab
         hands.next.click()
         page.locator(".trail-marks .told").first.wait_for()
@@ -102,17 +102,15 @@ def test_the_forward_button_is_an_experiment_then_next_then_what_follows(open_pa
     assert hands.story() == story
 
 
-def test_the_forward_button_ignores_a_press_just_after_it_has_changed(open_page: OpenPage) -> None:
+def test_the_forward_button_goes_on_just_after_it_has_changed(open_page: OpenPage) -> None:
     hands = Hands(open_page("/live?show=raft", LAPTOP, script=STEP_PACE, motion="reduce"))
     hands.start_over()
     page = hands.page
     large_button(page, "interrupt-write").wait_for()
-    page.evaluate(f"() => {{ {CONTEXT}.playhead.wall = () => performance.timeOrigin }}")  # the clock stands
     hands.pause.click()
     expect(hands.next).to_have_attribute("data-action", "time.go")
     hands.next.press("Enter")
-    drawn(page)
-    expect(page.locator(".is-stopped")).to_have_count(1)
+    expect(page.locator(".is-stopped")).to_have_count(0)
 
 
 @pytest.mark.parametrize("fault", ["crash-leader", "cut"])

@@ -12,10 +12,11 @@ import pytest
 from playwright.sync_api import Browser, Locator, Page, expect
 
 from tests.browser.conftest import OpenPage
+from tests.browser.hands import STEP_PACE, Hands
 from tests.browser.held import on_lesson
 from tests.browser.lasting import Room, room_at
 from tests.browser.moves import address_of
-from tests.browser.pages import barriers
+from tests.browser.pages import barriers, large_button
 from tests.browser.sizes import LAPTOP, PHONE
 from tests.serving import Served
 from tests.zookeeper.live import live
@@ -209,3 +210,17 @@ def test_a_real_client_in_a_visitors_copy_has_no_program_and_can_be_crashed(brow
         expect(page.locator(".caption-words")).to_contain_text("notifies k2", timeout=40_000)
         expect(client).to_have_count(1)
         assert holder.exists("/mine")
+
+
+def test_the_keys_belong_to_the_story_of_a_button_that_has_gone(open_page: OpenPage) -> None:
+    hands = Hands(open_page(f"/live{TREE}", LAPTOP, script=STEP_PACE, motion="reduce"))
+    hands.start_over()
+    page, told = hands.page, hands.page.locator(".trail-marks .told")
+    large_button(page, "tree-queue").click()
+    hands.story()
+    crash = page.locator('.zt-action[data-action$="crash-holder"]')
+    crash.click()
+    expect(crash).to_be_hidden()
+    hands.begun()
+    page.keyboard.press("ArrowRight")
+    expect(told).to_have_count(2)

@@ -2,8 +2,9 @@
 
 import assert from 'node:assert/strict';
 import test, {mock} from 'node:test';
+import '../judge/page.js';
 import {PressQueue} from '../../static/js/teach/class/press-queue.js';
-import {storyPress} from '../../static/js/teach/class/story-press.js';
+import {deskOffer, inStory} from '../../static/js/teach/class/story-press.js';
 
 /** @param {...string} outcomes of the presses that reach the socket */
 function queueWith(...outcomes) {
@@ -66,9 +67,10 @@ test('no press is lost behind slow ones, or behind one that was sent again', asy
 for (const away of [{isLive: true}, {detour: {}}])
   test(`a double press on the way back does not reveal the vote: ${Object.keys(away)}`, async t => {
     const now = t.mock.method(performance, 'now', () => 1000);
-    const {model, press} = queueWith('returns');
+    const {model, dropped, press} = queueWith('returns');
     model.everybody = away;
     assert.deepEqual(await press(2), [true, false]);
+    assert.equal(dropped.length, 1);
     now.mock.mockImplementation(() => 2000);
     assert.deepEqual(await press(1), [true]);
   });
@@ -83,17 +85,53 @@ for (const outcome of ['warns', 'stale', 'asks'])
     assert.deepEqual(turns, [0, 1]);
   });
 
+/** A desk in a detour, at a sentence of a story of three. `done` lists what its presses have done. */
+function deskAt(
+  index,
+  {state = 'telling', arrangement = null, isPredicting = false, endings = {}, ...predicting} = {},
+) {
+  const done = [];
+  const player = {index, isLast: index === 2, beat: {narrations: {}}, state: {name: 'waiting'}};
+  const activity = {name: state, isWaiting: state === 'waiting'};
+  const playhead = {player, roomPlayer: player, activity, arrangement};
+  const ctx = {playhead, hands: {isOffered: true}, actions: {run: id => done.push(id)}};
+  const model = {everybody: {detour: {}}, screen: {}, lead: {lecture: {label: 'class.detour.plan'}}, isPredicting};
+  const view = {
+    desk: {ctx, model, stage: {}},
+    predicting: {marks: [], marksHaveQuestion: false, endings, ...predicting},
+    presses: {say: key => done.push(key), carryOut: way => inStory(view, way)?.() ?? done.push('server')},
+  };
+  return {view, done, answer: () => Object.assign(activity, {name: 'telling', isWaiting: false})};
+}
+
 test('a story takes the presses between its ends, unless a question covers it', () => {
-  const both = story => ['back', 'next'].map(way => storyPress({index: 0, count: 3, ...story}, way));
-  assert.deepEqual(both({}), [null, 'story.go']);
-  assert.deepEqual(both({offersPrediction: true}), [null, 'class.predict.ask']);
-  assert.deepEqual(both({isArranging: true}), [null, 'time.go']);
-  assert.deepEqual(both({isArranging: true, offersMarks: true}), [null, 'class.predict.ask']);
-  assert.deepEqual(both({index: 2}), ['story.back', null]);
-  assert.deepEqual(both({index: 1, isCovered: true}), [null, null]);
-  assert.deepEqual(both({index: 2, isCovered: true, offersOtherEnding: true}), [null, 'hands.other-ending']);
-  assert.deepEqual(both({hasFirstEnding: true}), ['first-ending', 'story.go']);
-  assert.deepEqual(both({index: 2, isNearAnswer: true}), ['story.back', 'class.story.coming']);
-  assert.deepEqual(both({count: 0}), [null, null]);
-  assert.deepEqual(both({isComing: true}), ['class.story.coming', 'class.story.coming']);
+  const offered = {key: 'hands.unheard'};
+  for (const [index, facts, isBackInStory, action] of [
+    [0, {}, false, 'story.go'],
+    [0, {isOffered: true}, false, 'class.predict.ask'],
+    [0, {arrangement: [], isOffered: true}, false, 'time.go'],
+    [0, {arrangement: [], marksHaveQuestion: true}, false, 'class.predict.ask'],
+    [2, {}, true, 'lecture'],
+    [1, {isAtFate: true}, true, 'lecture'],
+    [1, {isPredicting: true, state: 'waiting'}, false, 'lecture'],
+    [2, {isPredicting: true, endings: {offered}}, false, 'hands.other-ending'],
+    [0, {endings: {hasFirst: true}}, true, 'story.go'],
+    [2, {state: 'waiting'}, true, 'story.go'],
+  ]) {
+    const {view} = deskAt(index, facts);
+    assert.deepEqual([Boolean(inStory(view, 'back')), deskOffer(view).action], [isBackInStory, action]);
+  }
 });
+
+for (const [index, outcome] of [
+  [0, 'story.go'],
+  [2, 'class.clicker.dropped'],
+])
+  test(`a Next that comes while the desk waits takes its turn, and never leaves the story: ${outcome}`, async () => {
+    const {view, done, answer} = deskAt(index, {state: 'waiting'});
+    const press = view.presses.carryOut('next');
+    assert.deepEqual(done, []);
+    answer();
+    await press;
+    assert.deepEqual(done, [outcome]);
+  });

@@ -14,8 +14,8 @@ const hasStory = ({playhead, hands}) => Boolean(playhead.player?.isOnThisTab || 
 /** Whether the story's progress bar is shown. While the next story is being prepared, the answer stays as it was, so that the
  * keyboard focus is not lost. @param {Ctx} ctx @param {boolean} wasShown */
 export function showsTrail(ctx, wasShown) {
-  const {player, roomPlayer, activity, following} = ctx.playhead;
-  const isComing = activity.isWaiting || (roomPlayer && roomPlayer.holder !== 'nobody');
+  const {player, activity, following} = ctx.playhead;
+  const isComing = activity.isWaiting || ctx.store.transport.story?.holds;
   return !player?.beat && following && isComing ? wasShown : hasStory(ctx);
 }
 

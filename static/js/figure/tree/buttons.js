@@ -1,6 +1,7 @@
 /** The small actions, each at its object: in a znode, beside a client, or with the servers. */
 
 import {button, h, hide, set, text} from '../../core/dom.js';
+import {doubleTapIn} from '../../core/double-tap.js';
 import {textWidth} from '../../core/widths.js';
 import {SERVICE} from '../zookeeper-values.js';
 import {GROUP, LOCK, SETTING, hasHerd, holderIn} from './invitations.js';
@@ -31,6 +32,7 @@ export class Buttons {
   /** @param {Ctx} ctx */
   constructor(ctx) {
     this.ctx = ctx;
+    this.guard = doubleTapIn(ctx);
     this.all = AT_OBJECTS.map(it => ({...it, width: 0, el: this.make('zt-action', () => it.name)}));
     this.el = h(
       'div',
@@ -41,10 +43,11 @@ export class Buttons {
     this.atServers = this.make('chip zt-repair', () => this.serverAction);
   }
 
-  /** A double click is one press, because the button may have a new object by then.
+  /** No two presses have the same turn, because the button has a new object after each.
    * @param {string} look @param {() => string} name @returns {HTMLElement} */
   make(look, name) {
-    return button(look, e => e.detail > 1 || this.ctx.actions.run(idOf(name())), [], {hidden: true});
+    const press = () => this.ctx.actions.run(idOf(name()));
+    return button(look, e => this.guard.admits(Symbol(), e.detail > 1) && press(), [], {hidden: true});
   }
 
   /** Labels those that are possible, and returns the widths that znodes must leave for them. @param {number} em */

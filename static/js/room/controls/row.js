@@ -15,6 +15,7 @@ import {showsTrail} from '../../figure/story/room-trail.js';
 import {loggedActions} from '../actions/action-log.js';
 import {isBroken} from '../actions/last-presses.js';
 import {isRepair} from '../actions/places.js';
+import {claimEnd} from '../claims/ending.js';
 import {Invitations} from '../views/invitations.js';
 import {dropUp} from './drop.js';
 import {comparisonWords, experimentsOf, viewsOf} from './experiments.js';
@@ -22,7 +23,7 @@ import {mountServers} from './servers.js';
 import {drawEntries} from './show-me.js';
 
 /** @import {Ctx, Shown} from '../../types.js' */
-/** @import {Offer} from '../../figure/story/forward.js' */
+/** @import {Facts, Offer} from '../../figure/story/offer.js' */
 /** @import {Button} from '../views/invitations.js' */
 /** `wide` has all in the row, and `beside` the same in less room, next to a panel. `desk` has the actions in *Try…*, with
  * *Servers* next to that. `phone` also has *Servers* and *Line up* in *Try…*.
@@ -34,6 +35,7 @@ const DESK_PX = 800;
 const SIDES_PAUSE_MS = 500;
 /** The most characters that fit on the forward button in one line, on a laptop. */
 const LONGEST_TITLE = 28;
+const AGAIN = {action: 'story.again', key: 'story.again'};
 const NO_STORY = {index: 0, count: 0, isLast: false, hasMoved: false};
 
 /** @param {number} width of the row @param {number} windowWidth @returns {Size} */
@@ -50,7 +52,11 @@ class Row {
     this.invitations = new Invitations(holder, ctx, true);
     this.servers = mountServers(ctx);
     this.trail = new Trail(ctx.i18n, ['back', 'marks'], () => ctx.actions.run('story.back'));
-    this.forward = new Forward(ctx);
+    this.forward = new Forward(ctx, id =>
+      id.startsWith('invitation.') ? this.invitations.press(id) : ctx.actions.run(id),
+    );
+    /** At a claim's end, it takes the place of *Pause*. */
+    this.wayBack = h('a', {class: 'way-back', hidden: true});
     this.words = {show: h('span'), try: h('span'), lineUp: h('span')};
     this.showMe = dropUp('show-me', [this.words.show, icon('back')]);
     this.try = dropUp('try', [this.words.try]);
@@ -58,17 +64,17 @@ class Row {
     this.views = h('div', {class: 'controls-views'}, [this.servers.root, this.lineUp]);
     this.left = h('div', {class: 'controls-left'}, [this.showMe.root]);
     this.right = h('div', {class: 'controls-right'}, [this.try.root]);
-    const middle = h('div', {class: 'controls-middle'}, [this.trail.root, this.forward.root]);
+    const middle = h('div', {class: 'controls-middle'}, [this.trail.root, this.forward.root, this.wayBack]);
     this.root = h('div', {class: 'controls', id: 'controls'}, [this.left, middle, this.right]);
     /** Whether a story (the narration of an action) is on screen or is being prepared. */
     this.hasStory = false;
     /** Whether this visitor has had control of the room, or has seen an action in it. */
     this.hasPressed = false;
-    /** @type {import('../../figure/story/forward.js').RowOffers} */ this.offers = {};
+    /** @type {Pick<Facts, 'atRest'|'followUp'>} */ this.offers = {};
     /** Redraws the buttons on the left and right of the row. It is throttled, so that it skips most frames of a
      * story. */
     this.sides = new ViewSlot({draw: shown => this.drawSides(shown)}, SIDES_PAUSE_MS);
-    /** The story's position when the side buttons were last drawn. When it changes, they are redrawn without delay. */
+    /** The page's state and the story's position when the side buttons were last drawn. When it changes, they are redrawn without delay. */
     this.position = '';
     /** @type {Size|''} */ this.size = '';
     holder.append(this.root);
@@ -107,21 +113,25 @@ class Row {
   draw(shown, changed) {
     const {ctx, invitations, forward} = this;
     if (ctx.story?.hasMoves) return this.root.remove(); // such a challenge has buttons of its own
-    const {player} = ctx.playhead;
-    const position = `${player?.index} ${player?.hasMoved}`;
+    const {player, activity} = ctx.playhead;
+    const position = `${activity.name} ${player?.index} ${player?.hasMoved}`;
     const isDue = !this.everyFrame || position !== this.position;
     this.position = position;
     this.sides.draw(shown, isDue ? {all: true} : changed, ctx.playhead.wall());
     this.drawTrail();
-    forward.draw(this.hasStory, true, this.offers);
-    invitations.leaveOut(forward.action);
+    const claim = claimEnd(ctx);
+    forward.draw(this.hasStory, true, {...this.offers, claim});
+    invitations.leaveOut(forward.offer.action);
+    hide(this.wayBack, forward.offer.action !== 'claim.next');
+    set(this.wayBack, {href: claim?.live.href ?? '', title: ctx.i18n.t('invitation.row.show.live')});
+    text(this.wayBack, ctx.i18n.t('story.live'));
   }
 
   /** @param {Shown} shown */
   drawSides(shown) {
     const {actions, i18n} = this.ctx;
     this.invitations.draw(shown);
-    this.offers = {atRest: this.offerAtRest(), followUp: this.followUp()};
+    this.offers = {atRest: this.offerAtRest(), followUp: this.followUp() ?? AGAIN};
     this.servers.draw();
     text(this.words.show, i18n.t('invitation.row.show'));
     text(this.words.try, i18n.t('invitation.row.try'));
@@ -151,13 +161,7 @@ class Row {
 
   /** @param {Button} invitation @returns {Offer} */
   offerOf({id, title, label}) {
-    const run = (/** @type {number} */ clicks) => this.invitations.press(id, clicks);
-    return {
-      action: id,
-      words: this.size === 'wide' && title.length <= LONGEST_TITLE ? title : label,
-      isMain: true,
-      run,
-    };
+    return {action: id, words: this.size === 'wide' && title.length <= LONGEST_TITLE ? title : label};
   }
 
   /** The action buttons that are on offer, but are not visible in the row. */
@@ -181,7 +185,7 @@ class Row {
    * @returns {Offer|undefined} */
   offerAtRest() {
     const {actions, i18n} = this.ctx;
-    if (this.offersCleanStart) return {action: 'branch.startOver', words: i18n.t('hands.clean'), isMain: true};
+    if (this.offersCleanStart) return {action: 'branch.startOver', words: i18n.t('hands.clean')};
     const {best, buttons} = this.invitations;
     const isPossible = best && actions.enabled(best.id) === true;
     const needsRepair = buttons.some(({name}) => isRepair(name));
@@ -207,7 +211,7 @@ class Row {
     if (next && ctx.actions.enabled(next.id) === true) return this.offerOf(next);
     const isComparable = ctx.lens.invitations.areInterchangeable && ctx.layers.isFolded && ctx.layers.hasQuiet;
     if (isComparable && hasFault(ctx) && ctx.actions.enabled('page.compareOwn') === true)
-      return {action: 'page.compareOwn', words: comparisonWords(ctx), isMain: true};
+      return {action: 'page.compareOwn', words: comparisonWords(ctx)};
     return undefined;
   }
 }

@@ -7,7 +7,8 @@ import {linkOfRoom, takeHandover} from '../../core/handover.js';
 import {tryStyles} from '../../core/styles.js';
 import {playerOf} from '../actions/common.js';
 import {addHands} from './actions.js';
-import {leaveSpaceToStory} from './space.js';
+import {otherEndingOf} from './other-ending.js';
+import {leaveKeysToStory} from './space.js';
 import {ExperimentSpeech} from './speech.js';
 import {Targets} from './targets.js';
 
@@ -38,7 +39,7 @@ class Controls {
     this.drawHeader();
     ctx.playhead.changed({transport: true}); // the top bar makes room for Undo now, and not at the first press
     addEventListener('keydown', e => this.onKey(e), {signal: ctx.signal});
-    leaveSpaceToStory(ctx);
+    leaveKeysToStory(ctx);
   }
 
   get everyFrame() {
@@ -69,6 +70,7 @@ class Controls {
     const {ctx, hands, stages} = this;
     const part = stages.parts.find(({service}) => service === ctx.lens.service);
     if (!part) return;
+    if (!this.isOnDesk) otherEndingOf(ctx); // the room is asked as soon as the story is cut
     const {mode, collectsMarks} = hands;
     const isArranging = mode === 'arranging';
     const place = document.querySelector('.controls-middle') ?? part.caption?.foot;

@@ -86,7 +86,7 @@ export class Hands {
   }
 
   /** The words that offer the other ending of the story on screen, if it has one. A class has its own button for it.
-   * @returns {import('../../figure/story/forward.js').Words|undefined} */
+   * @returns {import('../../figure/story/offer.js').Facts['otherEnding']} */
   get otherEnding() {
     const {ctx} = this;
     const {player, activity} = ctx.playhead;

@@ -8,10 +8,14 @@ import {loggedActions} from '../actions/action-log.js';
 /** @import {Ctx} from '../../types.js' */
 /** @import {OtherEnding} from './endings.js' */
 
-/** What has been found for the last action. @type {WeakMap<Ctx['store'], {of: string, ending?: OtherEnding}>} */
+/** The search for the other ending of an action. `work` is there until it has ended, or the page has begun to wait for it.
+ * @typedef {{of: string, ending?: OtherEnding, work?: Promise<void>}} Search */
+
+/** @type {WeakMap<Ctx['store'], Search>} */
 const found = new WeakMap();
 
 /** The other ending that is offered now: the last action's answer is on screen, and a copy of the run has confirmed it.
+ * If the answer comes first, the page waits there, so that it offers nothing else meanwhile.
  * `key` and `params` are the words of its button. @param {Ctx} ctx @returns {OtherEnding|undefined} */
 export function otherEndingOf(ctx) {
   const {store, playhead, hands, lens} = ctx;
@@ -21,16 +25,25 @@ export function otherEndingOf(ctx) {
   if (!answer || !origin || tab?.[0] !== lens.service || answer.params.since !== origin.since) return undefined;
   if (!hands || !playhead.mayDrive) return undefined;
   const of = `${store.room.id} ${store.branch} ${origin.actions[0]}`;
-  if (found.get(store)?.of !== of) search(ctx, of, origin, answer.params.ending);
-  const isTold = player.state.beats.slice(0, player.index + 1).some(beat => answerIn([beat]));
-  return isTold && !hands.marks.length ? found.get(store)?.ending : undefined;
+  /** @type {Search} */ let entry = found.get(store) ?? {of: ''};
+  if (entry.of !== of) {
+    entry = {of};
+    found.set(store, entry);
+    entry.work = search(ctx, entry, origin, answer.params.ending).finally(() => delete entry.work);
+  }
+  const isTold = answerIn(player.state.beats.slice(0, player.index + 1));
+  if (!isTold || hands.marks.length) return undefined;
+  const {work} = entry;
+  if (work && player.hasMoved) {
+    delete entry.work;
+    playhead.activity.during(() => work);
+  }
+  return entry.ending;
 }
 
-/** @param {Ctx} ctx @param {string} of @param {import('../../figure/story/types.js').Origin} origin @param {string} shown */
-async function search(ctx, of, origin, shown) {
+/** @param {Ctx} ctx @param {Search} entry @param {import('../../figure/story/types.js').Origin} origin @param {string} shown */
+async function search(ctx, entry, origin, shown) {
   const {store, playhead} = ctx;
-  /** @type {{of: string, ending?: OtherEnding}} */ const entry = {of};
-  found.set(store, entry);
   try {
     entry.ending = await (await import('./endings.js').catch(failAsOffline)).otherEnding(ctx, origin, shown);
     playhead.changed({hand: true, transport: true});

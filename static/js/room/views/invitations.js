@@ -5,6 +5,7 @@ import {askedAfter, invitationId, offered, toAction} from '../actions/invitation
 import {labelButton} from '../../core/button-label.js';
 import {compactWindow} from '../../core/compact.js';
 import {h, hide, set, text} from '../../core/dom.js';
+import {doubleTapIn} from '../../core/double-tap.js';
 import {stageWidth} from '../../core/widths.js';
 import {isRepair, kindOf, labelOf} from '../actions/places.js';
 import {bestOf, usualThree, withUrgent} from '../actions/row-places.js';
@@ -19,6 +20,7 @@ export class Invitations {
   constructor(root, ctx, isInRow) {
     this.ctx = ctx;
     this.isInRow = isInRow;
+    this.guard = doubleTapIn(ctx);
     /** The indices in `buttons` of the three that the row shows, from left to right. @type {number[]} */ this.inRow =
       [];
     /** The buttons that are offered while nothing is broken. @type {Pick<Button, 'id'|'name'|'title'>[]} */ this.usual =
@@ -117,7 +119,7 @@ export class Invitations {
     const el = h('button', {
       type: 'button',
       class: 'button invitation',
-      onclick: (/** @type {MouseEvent} */ e) => this.press(button.id, e?.detail),
+      onclick: (/** @type {MouseEvent} */ e) => this.guard.admits(button.id, e?.detail > 1) && this.press(button.id),
       onpointerenter: (/** @type {PointerEvent} */ e) => this.aim(e.pointerType === 'mouse' ? button : null),
       onpointerleave: () => this.aim(null),
     });
@@ -134,10 +136,8 @@ export class Invitations {
     this.ctx.playhead.changed({transport: true});
   }
 
-  /** The second click of a double click is not meant for a button that has just taken the first one's place.
-   * @param {string} id @param {number} [clicks] */
-  press(id, clicks = 1) {
-    if (clicks > 1 && id !== this.pressed) return;
+  /** @param {string} id */
+  press(id) {
     this.pressed = id;
     this.approached = '';
     return this.ctx.actions.run(id);

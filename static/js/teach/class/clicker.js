@@ -137,7 +137,7 @@ export class WallClicker extends Clicker {
     return new PressQueue(
       line,
       () => undefined,
-      () => this.say('class.clicker.dropped'),
+      key => this.say(key),
     );
   }
 

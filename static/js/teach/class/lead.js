@@ -11,7 +11,7 @@ import {inBrowser} from '../../core/keeping.js';
 import {withWaitNotice} from '../../core/loading.js';
 import {setupOf} from '../../learn/lesson/setup.js';
 import {PrivateLink} from './link.js';
-import {awaitsMarks, otherEnding, reachPose} from './experiment.js';
+import {otherEnding} from './experiment.js';
 import {grid} from './grid.js';
 import {onTheirWay} from './flying.js';
 import {freeAnswers} from './freeanswers.js';
@@ -21,7 +21,6 @@ import {letRun, pausedNote} from './pacing.js';
 import {planCard} from './leadagenda.js';
 import {leadLines} from './leadspeech.js';
 import {connectTabs, placeLargeButtons} from './live-cluster.js';
-import {pendingTrial} from './marks-question.js';
 import {MainButton} from './main-button.js';
 import {moderationButton} from './moderation.js';
 import {slowdown, workingNote} from './moretime.js';
@@ -35,7 +34,7 @@ import {RoomStories} from './room-stories.js';
 import {Roster} from './roster.js';
 import {Speech} from './speech.js';
 import {PressQueue} from './press-queue.js';
-import {storyPress, storyState} from './story-press.js';
+import {deskOffer, inStory} from './story-press.js';
 import {nodesVotes} from './teams.js';
 
 /** @import {Person, Question, Says, Step} from './wire.js' */
@@ -52,8 +51,8 @@ export class LeadView {
     this.desk = desk;
     this.presses = new PressQueue(
       desk.line,
-      way => this.inStory(way),
-      () => desk.ctx.actions.notice(desk.ctx.i18n.t('class.clicker.dropped')),
+      way => inStory(this, way),
+      key => desk.ctx.actions.notice(desk.ctx.i18n.t(key)),
     );
     this.addToPlan = new AddToPlan(this);
     this.mainButton = new MainButton(this);
@@ -151,43 +150,10 @@ export class LeadView {
     if (playsAfterwards || (poll && desk.model.screen.runGoesOn)) this.playIfRevealed();
   }
 
-  /** Whether a detour, the live cluster or their story has yet to appear. The server's Next would leave them unseen. */
-  get isOpening() {
-    const {model, stage} = this.desk;
-    const {isLive, detour, question} = model.everybody;
-    return (isLive || Boolean(detour)) && !question && (!stage || this.stories?.isPending);
-  }
-
-  /** @param {import('./press-queue.js').Way} way */
-  storyPress(way) {
-    const {ctx, model, stage} = this.desk;
-    if (way === 'next' && model.clip && model.screen.kind === 'lead-up' && stage?.player.due)
-      return 'class.story.coming';
-    if (way === 'next' && this.isOpening) return 'class.story.coming';
-    if (way === 'next' && stage && awaitsMarks(this.desk)) return 'class.story.coming';
-    return stage && this.predicting && storyPress(storyState(ctx, model, this.predicting), way);
-  }
-
-  /** @param {import('./press-queue.js').Way} way @returns {(() => unknown)|undefined} */
-  inStory(way) {
-    const [press, {predicting}] = [this.storyPress(way), this];
-    if (!press || !predicting) return undefined;
-    // A press that comes right after a mark waits until it is known what it does.
-    if (press === 'class.story.coming')
-      return () => pendingTrial(this.desk)?.then(() => this.inStory(way)?.() ?? false) ?? false;
-    if (press === 'class.predict.ask') return () => predicting.ask().then(() => false); // no waiting press may skip the vote
-    if (press === 'hands.other-ending') return () => predicting.endings.showOther();
-    if (press === 'first-ending') return () => predicting.endings.showFirst(way => this.presses.toServer(way));
-    if (press === 'class.predict.show') return () => predicting.demonstrate(predicting.demonstration);
-    const {ctx, model, follower} = this.desk;
-    if (press === 'time.go') return () => reachPose(this.desk).then(() => ctx.actions.run(press));
-    const isLeadUp = model.clip && (press === 'story.go' || press === 'story.back');
-    return () => (isLeadUp ? follower?.guide?.stepBeat(press === 'story.go' ? 1 : -1) : ctx.actions.run(press));
-  }
-
   /** The key of the text that says what Next does, or '' if nothing follows. */
   get nextLabel() {
-    return this.storyPress('next') ?? this.desk.model.lead.lecture?.label ?? '';
+    const {action, key = ''} = deskOffer(this);
+    return action === 'hands.other-ending' ? action : key;
   }
 
   /** A lead who has chosen reading pace needs no press between the sentences of a step. */

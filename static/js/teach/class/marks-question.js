@@ -10,7 +10,7 @@ import {isAsPlanned} from './experiment.js';
 /** @import {Desk} from './desk.js' */
 /** @import {Mark} from '../../core/wire.js' */
 
-/** @typedef {{of: string, hasQuestion?: boolean, pending?: Promise<void>}} Trial */
+/** @typedef {{of: string, hasQuestion?: boolean}} Trial */
 
 /** @type {WeakMap<Desk['ctx'], Trial>} */ const tried = new WeakMap();
 
@@ -40,15 +40,12 @@ export function haveQuestion(desk, marks) {
   if (tried.get(ctx)?.of !== of) {
     /** @type {Trial} */ const trial = {of};
     tried.set(ctx, trial);
-    trial.pending = tryInCopy(desk, commands)
+    tryInCopy(desk, commands)
       .catch(() => false)
       .then(hasQuestion => {
-        Object.assign(trial, {hasQuestion, pending: undefined});
+        trial.hasQuestion = hasQuestion;
         desk.draw();
       });
   }
   return tried.get(ctx)?.hasQuestion;
 }
-
-/** Resolves when the room has answered, or is undefined if it has. @param {Desk} desk */
-export const pendingTrial = ({ctx}) => tried.get(ctx)?.pending;

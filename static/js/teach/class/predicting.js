@@ -204,12 +204,6 @@ export class Predicting {
     );
   }
 
-  /** What the forward button says. @param {string} press its label */
-  wordsFor(press) {
-    if (press === 'class.predict.ask' && this.hasVoted) return 'class.predict.again';
-    return (press === 'hands.other-ending' && this.endings.offered) || press;
-  }
-
   /** What the lead's own question begins as, where it is about a story. */
   get suggestion() {
     const {i18n} = this.desk.ctx;

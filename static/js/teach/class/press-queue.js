@@ -1,12 +1,13 @@
 /** Sends the lead's presses one after the other. Each names the turn that the page saw, so the server ignores one that is
  * repeated, or that another device has overtaken. */
 
+import {DoubleTap, NEXT_TURN} from '../../core/double-tap.js';
+
 /** As in app/teach/classes/presses.py.
  * @typedef {'next'|'back'|'jump'|'next-part'|'reveal'|'ask-again'|'dismiss'|'return'|'live'} Way */
 
 /** A press waits this long for a connection. After that, nobody expects anything to come of it. */
-const EXPIRY_MS = 10_000;
-const DOUBLE_PRESS_MS = 500;
+export const EXPIRY_MS = 10_000;
 
 /** Whether the class is in a detour or the live cluster. @param {import('./wire.js').Says['class']} everybody */
 const isAway = ({isLive, detour}) => Boolean(isLive || detour);
@@ -14,14 +15,14 @@ const isAway = ({isLive, detour}) => Boolean(isLive || detour);
 export class PressQueue {
   /** @param {import('./line.js').ClassLine} line
    * @param {(way: Way) => (() => unknown)|undefined} inStory what a press does in a detour's story, if it belongs there
-   * @param {() => void} onDropped called for each press that has waited in vain */
-  constructor(line, inStory, onDropped) {
+   * @param {(key: string) => void} say shows why a press has not counted */
+  constructor(line, inStory, say) {
     this.line = line;
-    this.onDropped = onDropped;
+    this.say = say;
     this.inStory = inStory;
     /** @type {Promise<boolean>|null} the last press, until it has been carried out */ this.last = null;
-    /** Next is ignored until this time: a double press on the way back must not reveal the vote that waits there. */
-    this.settlesAt = 0;
+    /** A clicker's double press on the way back must not reveal the vote that waits there. */
+    this.guard = new DoubleTap(say);
     /** The class's turn when the latest press began to be carried out. */
     this.turnBeforePress = this.turn;
   }
@@ -38,7 +39,7 @@ export class PressQueue {
     const seen = this.turn;
     const carryOutIf = async (/** @type {boolean} */ hasMoved) => {
       const counts = hasMoved || (seen !== this.turnBeforePress && seen === this.turn);
-      if (!counts) this.onDropped();
+      if (!counts) this.say('class.clicker.dropped');
       return counts && this.carryOut(way, screen);
     };
     const done = this.last?.then(carryOutIf) ?? this.carryOut(way, screen);
@@ -57,14 +58,17 @@ export class PressQueue {
     if (!model.lead.lecture) await this.nextPosition();
     const {lecture} = model.lead;
     this.turnBeforePress = this.turn;
-    if (!lecture || model.everybody.ended) return false;
-    if (way === 'next' && performance.now() < this.settlesAt) return false;
+    if (!lecture || model.everybody.ended) {
+      this.say('class.clicker.dropped');
+      return false;
+    }
+    if (way === 'next' && this.guard.remainingMs('reveal') && !this.guard.admits('reveal')) return false;
     const inStory = this.inStory(way);
     if (inStory) return (await inStory()) !== false;
     const wasAway = isAway(model.everybody);
     const isTaken = await this.toServer(way, screen);
     const isBackAtVote = wasAway && !isAway(model.everybody) && model.everybody.question?.phase === 'open';
-    if (isBackAtVote) this.settlesAt = performance.now() + DOUBLE_PRESS_MS;
+    if (isBackAtVote) this.guard.admits(NEXT_TURN);
     const {lacksAnswers, working} = model.lead.lecture ?? lecture;
     return isTaken && !model.everybody.warning && (way === 'back' || !(lacksAnswers || working.length));
   }

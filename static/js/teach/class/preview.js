@@ -3,6 +3,7 @@
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {fetchJson, postJson} from '../../core/api.js';
 import {cardContent} from '../storyboard/card.js';
+import {LECTURE, deskOffer} from './story-press.js';
 
 /** @typedef {import('./lead.js').LeadView} LeadView */
 
@@ -16,9 +17,9 @@ function nextBeat({ctx: {lens, playhead}}) {
 /** @param {LeadView} view */
 function content(view) {
   const {ctx, model} = view.desk;
-  const inStory = view.storyPress('next');
+  const {action, key} = deskOffer(view);
   const card = model.lead.lecture?.next;
-  return inStory ? inStory === 'story.go' && nextBeat(view.desk) : card && cardContent(card, ctx.i18n);
+  return action === LECTURE ? card && cardContent(card, ctx.i18n) : key === 'story.go' && nextBeat(view.desk);
 }
 
 /** A desk may be mirrored on the wall, so a screen that gives an answer away is folded. @param {LeadView} view */

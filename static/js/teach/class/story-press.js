@@ -1,25 +1,20 @@
 /** The presses that belong to the story of a detour. The driver's page cuts that story, and the room keeps its position, so
  * the class's server cannot decide them. */
 
-import {answerIn} from '../../figure/story/motion.js';
+import {NEXT_TURN} from '../../core/double-tap.js';
+import {answerIn, movementMs} from '../../figure/story/motion.js';
+import {NEXT, offerOf} from '../../figure/story/offer.js';
+import {awaitsMarks, reachPose} from './experiment.js';
+import {EXPIRY_MS} from './press-queue.js';
 
-/**
- * @typedef {object} StoryState
- * @property {boolean} isComing whether the lead's command, or its story, is on its way
- * @property {boolean} [isArranging] whether the lead has stopped time to arrange something
- * @property {boolean} [offersMarks] whether something is arranged whose end the class can predict
- * @property {boolean} isCovered whether a question or its explanation comes first
- * @property {boolean} offersPrediction
- * @property {boolean} offersDemonstration
- * @property {boolean} [offersOtherEnding]
- * @property {boolean} [hasFirstEnding] whether this is an other ending, from which Back leads to the first
- * @property {boolean} [isNearAnswer] whether the picture is on its way to the sentence with the answer, which no press may skip
- * @property {number} index of the sentence on screen
- * @property {number} count of the sentences, or 0 without a story
- */
+/** @import {LeadView} from './lead.js' */
+/** @import {Way} from './press-queue.js' */
+/** @import {Facts} from '../../figure/story/offer.js' */
 
-/** Each that leads forward is also the key of its button's text, except that the other ending has words of its own.
- * @typedef {'class.story.coming'|'class.predict.ask'|'class.predict.show'|'time.go'|'story.go'|'story.back'|'hands.other-ending'|'first-ending'} StoryPress */
+/** The action of a press that the class's server decides. */
+export const LECTURE = 'lecture';
+const RETURNS = ['class.detour.lesson', 'class.detour.plan', 'class.live.back'];
+const WAIT_CHECK_MS = 30;
 
 /** Whether a story has said what became of the entry at stake. The client's retry, which follows, would seem to contradict that.
  * @param {import('../../figure/story/player.js').Player|null} [player] */
@@ -28,56 +23,121 @@ export const hasToldFate = player =>
     Object.values(narrations).some(({params}) => params.isBeforeRetry),
   );
 
-/** @param {import('../../figure/story/room-player.js').RoomPlayer|null} [player] */
-const isNearAnswer = player =>
-  Boolean(player?.beat && player.state.name === 'playing' && !player.isSuspended && answerIn([player.beat]));
-
-/** @param {StoryState} story @param {import('./press-queue.js').Way} way @returns {StoryPress|null} null if the server decides */
-export function storyPress(story, way) {
-  if (way === 'next' && story.isNearAnswer) return 'class.story.coming';
-  if (way === 'next' && story.offersOtherEnding && !story.isComing) return 'hands.other-ending';
-  if (story.isCovered || (way !== 'next' && way !== 'back')) return null;
-  if (story.isComing) return 'class.story.coming';
-  if (way === 'back' && story.index > 0) return 'story.back';
-  if (way === 'back') return story.hasFirstEnding ? 'first-ending' : null;
-  if (story.offersMarks) return 'class.predict.ask';
-  if (story.isArranging) return 'time.go';
-  if (story.offersPrediction) return 'class.predict.ask';
-  if (story.offersDemonstration) return 'class.predict.show';
-  return story.index < story.count - 1 ? 'story.go' : null;
+/** Whether a question or its explanation comes before the story. @param {LeadView} view */
+function isCovered({desk, predicting}) {
+  const {lead, question, isPredicting} = desk.model;
+  const isOwnPoll = lead.lecture?.isAside && !question?.predicts;
+  const isExplained = question?.predicts && question.explained && !predicting?.marks.length;
+  return Boolean(isOwnPoll || isPredicting || isExplained || lead.lecture?.hasWithdrawn);
 }
 
-/** @param {import('../../types.js').Ctx} ctx @param {import('./model.js').ClassModel} model
- * @param {import('./predicting.js').Predicting} predicting @returns {StoryState} */
-export function storyState(
-  {playhead, store, hands},
-  {lead, question, isPredicting, clip, screen, awaitsDetour},
-  predicting,
-) {
-  const {player, roomPlayer, activity} = playhead;
-  const isStory = (!clip || screen.kind === 'lead-up') && player?.beat?.narrations;
-  const {index = 0, count = 0} = (isStory && player) || {};
-  const isOwnPoll = Boolean(lead.lecture?.isAside) && !question?.predicts;
-  const isExplained = Boolean(question?.predicts && question.explained && !predicting.marks.length);
-  const {endings, marksHaveQuestion: offersMarks} = predicting;
-  return {
-    isComing: Boolean(
-      activity.isWaiting ||
-        predicting.isAsking ||
-        endings.isRepeating ||
-        offersMarks === undefined ||
-        awaitsDetour ||
-        (roomPlayer ? activity.name === 'offline' : store.transport.story?.holds),
-    ),
-    isArranging: Boolean(playhead.arrangement && hands?.isOffered),
-    offersMarks: Boolean(offersMarks),
-    isCovered: isOwnPoll || isPredicting || isExplained || Boolean(lead.lecture?.hasWithdrawn),
-    offersPrediction: !clip && predicting.isOffered,
-    offersDemonstration: Boolean(predicting.demonstration),
-    offersOtherEnding: !clip && Boolean(endings.offered),
-    hasFirstEnding: endings.hasFirst,
-    isNearAnswer: isNearAnswer(roomPlayer),
-    index,
-    count: predicting.isAtFate ? index + 1 : count,
+/** Whether a detour, the live cluster or their story has yet to appear, or a lead-up's picture. The server's Next would leave
+ * them unseen. @param {LeadView} view */
+function isOpening({desk, stories}) {
+  const {model, stage} = desk;
+  const {isLive, detour, question} = model.everybody;
+  if ((isLive || detour) && !question && (!stage || stories?.isPending)) return true;
+  return Boolean(stage && (awaitsMarks(desk) || (model.clip && model.screen.kind === 'lead-up' && stage.player.due)));
+}
+
+/** Whether the room or the class has yet to answer. @param {LeadView} view */
+function isWaiting({desk, predicting}) {
+  if (!desk.stage || !predicting) return false;
+  const {activity, roomPlayer} = desk.ctx.playhead;
+  const lacksStory = roomPlayer ? activity.name === 'offline' : desk.ctx.store.transport.story?.holds;
+  const isAsking = predicting.isAsking || predicting.marksHaveQuestion === undefined;
+  return Boolean(
+    activity.isWaiting || lacksStory || isAsking || predicting.endings.isRepeating || desk.model.awaitsDetour,
+  );
+}
+
+/** The player whose sentences the presses step through, if any. @param {LeadView} view */
+function storyPlayer({desk: {ctx, model, stage}}) {
+  const {player} = ctx.playhead;
+  return stage && (!model.clip || model.screen.kind === 'lead-up') && player?.beat?.narrations ? player : null;
+}
+
+/** Whether the picture is on its way to the sentence with the answer, which no press may skip. @param {LeadView} view */
+function isNearAnswer({desk}) {
+  const player = desk.ctx.playhead.roomPlayer;
+  return Boolean(player?.beat && player.state.name === 'playing' && !player.isSuspended && answerIn([player.beat]));
+}
+
+/** @param {LeadView} view @returns {Facts} */
+function storyFacts(view) {
+  const {desk, predicting} = view;
+  const {playhead, hands} = desk.ctx;
+  if (!desk.stage || !predicting) return {story: 'none'};
+  const next = {...NEXT, key: NEXT.action};
+  const otherEnding = desk.model.clip ? undefined : predicting.endings.offered;
+  if (isNearAnswer(view)) return {story: 'open', next};
+  if (otherEnding) return {story: 'over', otherEnding};
+  const player = storyPlayer(view);
+  const resume = playhead.arrangement && hands?.isOffered ? 'time.go' : '';
+  const story = player && !player.isLast && !predicting.isAtFate ? 'open' : 'over';
+  const ask = {action: 'class.predict.ask', key: predicting.hasVoted ? 'class.predict.again' : 'class.predict.ask'};
+  if (predicting.marksHaveQuestion || (!resume && !desk.model.clip && predicting.isOffered))
+    return {story, prediction: ask};
+  const show = {action: 'class.predict.show', key: 'class.predict.show', turn: NEXT_TURN};
+  return {story, resume, next, prediction: !resume && predicting.demonstration ? show : undefined};
+}
+
+/** What the desk's main button and a clicker's forward key do. Its `key` is '' if nothing follows. @param {LeadView} view */
+export function deskOffer(view) {
+  const {model, ctx} = view.desk;
+  const key = model.lead.lecture?.label ?? '';
+  const lecture = {action: LECTURE, key, turn: RETURNS.includes(key) || model.isPredicting ? key : NEXT_TURN};
+  if (isOpening(view)) return offerOf('waiting', {story: 'none'});
+  const facts = storyFacts(view);
+  const state = isWaiting(view) ? 'waiting' : view.desk.stage ? ctx.playhead.activity.name : 'following';
+  const comesFirst = isCovered(view) && !isNearAnswer(view) && (!facts.otherEnding || state === 'waiting');
+  return offerOf(state, {...facts, question: comesFirst ? lecture : undefined, atRest: lecture, followUp: lecture});
+}
+
+/** Whether it is not yet known what a press does. @param {LeadView} view @param {Way} way */
+const mustWait = (view, way) =>
+  way === 'next' ? deskOffer(view).key === NEXT.key : way === 'back' && !isCovered(view) && isWaiting(view);
+
+/** A press waits until it is known what it does. A *Next* that then finds the story over neither leaves it nor starts another.
+ * @param {LeadView} view @param {Way} way */
+async function pressInTurn(view, way) {
+  const deadline = performance.now() + EXPIRY_MS;
+  while (mustWait(view, way) && performance.now() < deadline)
+    await new Promise(resolve => setTimeout(resolve, WAIT_CHECK_MS));
+  const {action} = deskOffer(view);
+  const isOver = action === 'hands.other-ending' || (action === LECTURE && !view.desk.model.clip);
+  if (!mustWait(view, way) && !(way === 'next' && isOver)) return view.presses.carryOut(way, '');
+  view.presses.say('class.clicker.dropped');
+  return false;
+}
+
+/** What a press does in the story, or undefined if the server decides. If it returns false, the presses behind it are dropped.
+ * @param {LeadView} view @param {Way} way @returns {(() => unknown)|undefined} */
+export function inStory(view, way) {
+  const {desk, predicting, presses} = view;
+  const {ctx, model, follower} = desk;
+  if (mustWait(view, way)) return () => pressInTurn(view, way);
+  if (!predicting || !desk.stage) return undefined;
+  const step = (/** @type {1|-1} */ by) =>
+    model.clip ? follower?.guide?.stepBeat(by) : ctx.actions.run(by > 0 ? NEXT.action : 'story.back');
+  if (way === 'back' && !isCovered(view)) {
+    if (storyPlayer(view)?.index) return () => step(-1);
+    if (predicting.endings.hasFirst) return () => predicting.endings.showFirst(it => presses.toServer(it));
+  }
+  /** @type {Record<string, () => unknown>} */
+  const forward = {
+    'story.go': () => (isNearAnswer(view) ? showAnswer(ctx.playhead.roomPlayer) : step(1)),
+    'time.go': () => reachPose(desk).then(() => ctx.actions.run('time.go')),
+    'class.predict.ask': () => predicting.ask().then(() => false), // no waiting press may skip the vote
+    'class.predict.show': () => predicting.demonstrate(predicting.demonstration),
+    'hands.other-ending': () => predicting.endings.showOther(),
   };
+  return way === 'next' ? forward[deskOffer(view).action] : undefined;
+}
+
+/** Completes the movement that leads to the answer. @param {import('../../figure/story/player.js').Player|null} player */
+function showAnswer(player) {
+  const {beats = [], index = 0} = player?.state ?? {};
+  player?.send({type: 'load', beats, index, elapsedMs: movementMs(beats[index])});
+  return false;
 }
