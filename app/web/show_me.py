@@ -64,7 +64,7 @@ def claim_page(request: Request, name: str) -> Response:
     sentence = next(step.say[lang] for step in scenario.config.script if step.say)
     modules = modules_of("core-pages/room-main.js", "room/claims/recorded.js", *lens_files(lenses))
     return render(
-        request, "show-me.html", room_id="", title=title, modules=modules,
+        request, "show-me.html", room_id="", title=title, heading=title, modules=modules,
         then=modules.later_addresses(request.app.state.settings.sources, *AROUND),
         first=" ".join(lenses), lenses=" ".join(lenses), texts=texts_of(lenses),
         begin=texts_of(lenses, "picture"), sentence=sentence,

@@ -1,5 +1,6 @@
 /** The header's tabs in a room: one for each service. ZooKeeper has two: ZAB's ring, and its tree. */
 
+import {claimOnStage} from '../../core/claims.js';
 import {button, h} from '../../core/dom.js';
 import {WITH_TREE} from '../../core/showing.js';
 import {serviceName, shortServiceName} from '../../core/words.js';
@@ -81,13 +82,16 @@ export class LensTabs {
     root.querySelector('.on')?.scrollIntoView({block: 'nearest', inline: 'nearest'});
   }
 
-  /** In a narrow window, the open tab's name opens the list of all. */
+  /** In a narrow window, the open tab's name opens the list of all. A claim's title comes before that name. */
   drawName() {
-    const {root} = this;
-    const others = [...root.querySelectorAll('button.on:not([aria-current])')];
-    inHeader('.top-name').replaceChildren(
-      (root.querySelector('[aria-current]') ?? root.firstChild).textContent,
-      ...others.map(other => h('small', {}, [` · ${other.textContent}`])),
-    );
+    const {ctx, root} = this;
+    const {store, lens, i18n} = ctx;
+    const open = root.querySelector('[aria-current]')?.textContent;
+    const beside = [...root.querySelectorAll('button.on:not([aria-current])')].map(tab => tab.textContent);
+    const title = claimOnStage(store) && store.room.title?.[i18n.lang()];
+    const [first, ...others] = title
+      ? [title, open ?? shortServiceName(ctx, lens.service)]
+      : [open ?? root.firstChild.textContent, ...beside];
+    inHeader('.top-name').replaceChildren(first, ...others.map(name => h('small', {}, [` · ${name}`])));
   }
 }
