@@ -11,8 +11,9 @@ import tinycss2
 from app.bundles.css import minify_css
 from app.bundles.files import _fetchers
 from app.bundles.module import CannotJoin, Module, closure, functions, loader, module, names_with_imports
-from app.bundles.pages import bundle_at, fetched_later, part_of
+from app.bundles.pages import bundle_at, fetched_later
 from app.bundles.syntax import find_nodes, minify, parse_code
+from app.rendering.scripts import modules_of
 from app.resources import STATIC
 from tests.node import node
 from tests.sweeping import for_each
@@ -127,8 +128,7 @@ def test_every_module_is_a_program_once_it_is_joined(tmp_path: Path) -> None:
 
 
 def test_what_a_page_has_is_in_no_part() -> None:
-    assert part_of("core-pages/room-main.js", "core/store.js") is None
-    path = part_of("core-pages/room-main.js", "lenses/raft.js")
+    _, path = modules_of("core-pages/room-main.js", "core/store.js", "lenses/raft.js").addresses(False)
     assert path == "bundles/core-pages/room-main/js/lenses/raft.js"
     part = bundle_at(path.removeprefix("bundles/"))
     assert part is not None

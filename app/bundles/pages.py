@@ -18,7 +18,6 @@ from app.bundles.module import (
     functions,
     in_static,
     loader,
-    names_with_imports,
 )
 from app.resources import STATIC, TEMPLATES
 
@@ -39,10 +38,8 @@ def script_of(entry: str) -> str:
     return f"{FOLDER}{entry}"
 
 
-def part_of(entry: str, part: str, find: Find = in_static) -> str | None:
-    """Return the path of what the page of `entry` fetches for `part`, or None if it has that already."""
-    if f"js/{part}" in names_with_imports((f"js/{entry}",), find):
-        return None
+def part_of(entry: str, part: str) -> str:
+    """Return the path of what the page of `entry` fetches for `part`, which its first script lacks."""
     return f"{FOLDER}{entry.removesuffix('.js')}/js/{part}"
 
 

@@ -10,9 +10,14 @@ from collections.abc import Iterable, Iterator
 from functools import lru_cache
 from hashlib import blake2b
 from pathlib import Path
+from threading import Lock
 from typing import NamedTuple
 
 from app.resources import STATIC
+
+REST_FACTOR = 20
+"""After a look at the files, the next one waits this many times as long as it took, and a second at least.
+Beside a thread that computes, a look takes a hundred times as long as on an idle server."""
 
 
 class File(NamedTuple):
@@ -30,15 +35,34 @@ class StaticFilesVersion(NamedTuple):
     """By their paths in static/."""
 
 
-def static_version() -> StaticFilesVersion:
-    """Return the edition of the files as they are now. The files are looked at once a second at most, so an
-    editor's next reload has what was saved."""
-    return _edition_at(int(time.monotonic()))
+class LatestVersion:
+    """The edition of the static files. They are looked at again and again, so an editor's next reload has
+    what was saved. One thread looks, and the others go on with what is known."""
+
+    def __init__(self) -> None:
+        self._looking = Lock()
+        self._known: StaticFilesVersion | None = None
+        self._next_look = float("-inf")
+
+    def __call__(self) -> StaticFilesVersion:
+        if self._looking.acquire(blocking=self._known is None):
+            try:
+                if time.monotonic() >= self._next_look:
+                    self._look()
+            finally:
+                self._looking.release()
+        assert self._known is not None
+        return self._known
+
+    def _look(self) -> None:
+        began = time.monotonic()
+        files = tuple(sorted(files_in(str(STATIC))))
+        rest = max(1, REST_FACTOR * (time.monotonic() - began))
+        self._known = _edition_of(files)
+        self._next_look = time.monotonic() + rest
 
 
-@lru_cache(maxsize=1)
-def _edition_at(_second: int) -> StaticFilesVersion:
-    return _edition_of(tuple(sorted(files_in(str(STATIC)))))
+static_version = LatestVersion()
 
 
 @lru_cache(maxsize=1)

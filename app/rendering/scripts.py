@@ -56,11 +56,16 @@ def file_of(name: str) -> Path:
 
 
 @lru_cache(maxsize=1024)
-def _joined(entry: str, parts: tuple[str, ...], _edition: str) -> tuple[str, ...]:
+def _joined(entry: str, parts: tuple[str, ...], edition: str) -> tuple[str, ...]:
     """Return the page's first script, and one for each part that has modules of its own."""
     with _JOINING:
-        found = (part_of(entry, part, file_of) for part in parts)
-        return script_of(entry), *(path for path in found if path)
+        begun = _in_first_script(entry, edition) if parts else ()
+    return script_of(entry), *(part_of(entry, part) for part in parts if f"js/{part}" not in begun)
+
+
+@lru_cache(maxsize=64)
+def _in_first_script(entry: str, _edition: str) -> set[str]:
+    return names_with_imports([f"js/{entry}"], file_of)
 
 
 @lru_cache(maxsize=64)
