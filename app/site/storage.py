@@ -8,10 +8,8 @@ import sqlite3
 from collections.abc import Awaitable, Callable, Iterable, Sequence
 from typing import Any, Protocol, cast
 
-import aiosqlite
-
 from app.storage.file import MEMORY, CannotKeep, connect
-from app.storage.sqlite import Sqlite
+from app.storage.sqlite import Connection, Sqlite, Statements
 
 log = logging.getLogger("quorumscope.storage")
 
@@ -74,7 +72,7 @@ class Browser(Sqlite):
         return connect(MEMORY, image)
 
     def _use(self, connection: _Connection) -> None:
-        self._db = cast(aiosqlite.Connection, connection)
+        self._db = cast(Connection, connection)
         self.statements = connection.statements
 
 
@@ -104,9 +102,10 @@ class _Connection:
             await self._keep_pages(self._keep)
         self._db.execute(sql)
 
-    async def executemany(self, sql: str, values: Sequence[Sequence[Any]]) -> None:
-        self.statements.add(sql)
-        self._db.executemany(sql, values)
+    async def execute_all(self, statements: Statements) -> None:
+        for sql, values in statements:
+            self.statements.add(sql)
+            self._db.executemany(sql, values)
 
     async def execute_fetchall(self, sql: str, values: Sequence[Any] = ()) -> list[tuple[Any, ...]]:
         self.statements.add(sql)

@@ -5,8 +5,8 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import sqlite3
-from collections.abc import AsyncIterator
-from typing import Any
+from collections.abc import AsyncIterator, Iterable, Sequence
+from typing import Any, cast
 
 import aiosqlite
 
@@ -19,6 +19,21 @@ DISK = ("SQLITE_FULL", "SQLITE_IOERR", "SQLITE_READONLY", "SQLITE_BUSY", "SQLITE
 """Errors of the disk, which concern all writes. With any other error, the writer looks for those at fault."""
 BEGIN_TRIES = 25
 
+Statements = Iterable[tuple[str, Sequence[Sequence[Value]]]]
+"""Each with the values of its rows."""
+
+
+class Connection(aiosqlite.Connection):
+    async def execute_all(self, statements: Statements) -> None:
+        """Run the statements until one fails, in one call of the thread. Each call waits for a turn of the
+        event loop, so with one for each statement, a busy server's writes would fall ever further behind."""
+
+        def run() -> None:
+            for sql, values in statements:
+                self._conn.executemany(sql, values)
+
+        await self._execute(run)  # type: ignore[no-untyped-call]
+
 
 class Sqlite(Writer):
     def __init__(self, path: str) -> None:
@@ -28,10 +43,10 @@ class Sqlite(Writer):
         self._log_holds_deleted = False
         self._purges: set[tuple[str, int]] = set()
         """Tables to write anew, each once the write of that number is stored."""
-        self._db: aiosqlite.Connection
+        self._db: Connection
 
     async def _connect(self) -> None:
-        self._db = await aiosqlite.Connection(self._open_file, 64)
+        self._db = cast(Connection, await Connection(self._open_file, 64))
 
     def _open_file(self) -> sqlite3.Connection:
         return connect(self._path)
@@ -46,8 +61,7 @@ class Sqlite(Writer):
 
     async def _write_together(self, batch: list[Write]) -> None:
         async with self._transaction():
-            for sql, values in group_by_statement(batch):
-                await self._db.executemany(sql, values)
+            await self._db.execute_all(group_by_statement(batch))
         self._log_holds_deleted |= any(write.sql.startswith("DELETE") for write in batch)
 
     @contextlib.asynccontextmanager

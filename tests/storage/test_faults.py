@@ -17,7 +17,7 @@ import segno
 
 from app.settings import Settings
 from app.storage.postgresql import Postgresql
-from app.storage.sqlite import Sqlite
+from app.storage.sqlite import Connection, Sqlite, Statements
 from tests.serving import Served, serving, wait_until
 from tests.storage.life import Life
 from tests.sweeping import sampled
@@ -70,6 +70,12 @@ class Fault:
     def install(self, patch: pytest.MonkeyPatch) -> None:
         for driver, name in product((aiosqlite.Connection, asyncpg.Connection), ("execute", "executemany")):
             patch.setattr(driver, name, self._failing(getattr(driver, name)))
+        patch.setattr(Connection, "execute_all", self._one_by_one)
+
+    @staticmethod
+    async def _one_by_one(connection: Connection, statements: Statements) -> None:
+        for sql, values in statements:
+            await connection.executemany(sql, values)
 
     def _failing(self, method: Any) -> Any:
         async def run(connection: Any, sql: str, *values: Any, **options: Any) -> Any:
