@@ -15,6 +15,7 @@ from starlette.datastructures import State
 from app.custom_protocols.watching import Watch
 from app.jobs.process import WorkerProcess
 from app.jobs.queue import PROCESSES, WorkQueue, compute_in, thread_queue
+from app.jobs.threads import giving_way
 from app.keep_running import LastingTask
 from app.rendering.first_picture import FirstPictures
 from app.rendering.render import prepare_pages
@@ -41,8 +42,6 @@ from app.zookeeper.vault import stored_vault
 log = logging.getLogger("quorumscope")
 SETTLED = 3.0
 """Seconds after which whoever has started the server sees its first page."""
-PAUSE = 0.05
-"""Seconds between two scenarios that are read in advance."""
 
 
 class Job(Protocol):
@@ -142,15 +141,14 @@ class Services(State):
 async def _prepare_later(sources: bool) -> None:
     """Warm two caches after start-up: the script of embedded players, which the glossary uses, and all
     shipped scenarios, which some pages need at once. The work begins after `SETTLED` seconds, so that it does
-    not delay the first page, and pauses between scenarios, so that it does not slow the rooms. Errors in
+    not delay the first page, and gives way to visitors, so that it does not slow the rooms. Errors in
     scenarios are ignored here, because the page that needs them reports them."""
     await asyncio.sleep(SETTLED)
     if not sources:
         await join_ahead("learn/embed-main.js")
     with suppress(Refused):
-        for name in shipped_files():
+        async for name in giving_way(shipped_files()):
             await asyncio.to_thread(shipped_scenario, name)
-            await asyncio.sleep(PAUSE)
 
 
 def _hub(settings: Settings, database: Writer, client_ports: ClientPorts) -> Hub:

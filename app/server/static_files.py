@@ -4,10 +4,11 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.types import Scope
 
+from app.bundles.module import module, names_with_imports
 from app.bundles.pages import FOLDER, bundle_at
 from app.custom_protocols.shelf import lens_of
 from app.jobs.answers_kept import AnswersKept
-from app.jobs.threads import OneAtATime
+from app.jobs.threads import OneAtATime, giving_way
 from app.rendering.caching import EDITION, KEEP, LENS, REVALIDATE, PageFiles
 from app.rendering.encodings import ENCODINGS, accepted_encodings
 from app.rendering.file_versions import static_version
@@ -36,9 +37,16 @@ class StaticFiles(PageFiles):
 
 
 async def join_ahead(entry: str) -> None:
-    """Bundle and compress a page's script in advance, so that the first request for it does not wait."""
-    for encoding in ENCODINGS:
+    """Bundle and compress a page's script in advance, so that the first request for it does not wait. That
+    takes seconds, so it goes module by module, and gives way to visitors."""
+    async for name in giving_way(await _join(names_with_imports, [f"js/{entry}"])):
+        await _join(_shorten, name)
+    async for encoding in giving_way(ENCODINGS):
         await _join(_bundle_at, entry, static_version().name, encoding)
+
+
+def _shorten(name: str) -> str:
+    return module(name).function
 
 
 def _version_of(path: str) -> str:
