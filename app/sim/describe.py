@@ -60,8 +60,8 @@ def describe(
 
 def options_as_written(options: msgspec.Struct) -> dict[str, Any]:
     """Return options as a configuration writes them."""
-    fields = msgspec.structs.fields(options)
-    return {f.encode_name: readable_value(getattr(options, f.name)) for f in fields}
+    values = map(readable_value, msgspec.structs.astuple(options))
+    return dict(zip(options.__struct_encode_fields__, values, strict=True))
 
 
 def choices(options: type[msgspec.Struct]) -> dict[str, list[str]]:

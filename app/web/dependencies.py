@@ -67,12 +67,17 @@ def the_hub(request: Request) -> Hub:
     return hub
 
 
-def the_client_ports(request: Request) -> ClientPorts:
+async def _the_hub(request: Request) -> Hub:
+    """FastAPI would call a plain function in a thread, for which it may wait behind many pages."""
+    return the_hub(request)
+
+
+async def the_client_ports(request: Request) -> ClientPorts:
     client_ports: ClientPorts = request.app.state.client_ports
     return client_ports
 
 
-async def the_room(request: Request, room: str, hub: Annotated[Hub, Depends(the_hub)]) -> Room:
+async def the_room(request: Request, room: str, hub: Annotated[Hub, Depends(_the_hub)]) -> Room:
     for prefix, find in request.app.state.fixed_rooms.items():
         if room.startswith(prefix):
             fixed: Room = await asyncio.to_thread(find, room)
@@ -94,7 +99,7 @@ def the_branch(request: Request, branch: str, room: Annotated[Room, Depends(the_
     return found
 
 
-AHub = Annotated[Hub, Depends(the_hub)]
+AHub = Annotated[Hub, Depends(_the_hub)]
 SomePorts = Annotated[ClientPorts, Depends(the_client_ports)]
 ARoom = Annotated[Room, Depends(the_room)]
 ABranch = Annotated[Branch, Depends(the_branch)]

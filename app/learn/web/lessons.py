@@ -3,6 +3,7 @@
 import asyncio
 import gzip
 from collections.abc import Iterator
+from functools import lru_cache
 from typing import Annotated, Any
 
 import msgspec
@@ -130,7 +131,13 @@ async def play(
 
 
 def _replay_to(run: Run, at: Playing, keep_events: int) -> Timeline:
-    seq, time = _moment(run, at)
+    line = _replayed(run, *_moment(run, at), keep_events)
+    return line.fork(line.head, line.time)
+
+
+@lru_cache(maxsize=4)
+def _replayed(run: Run, seq: int, time: int | None, keep_events: int) -> Timeline:
+    """Replay once for a lecture hall that opens the same step. The result is only there to be forked."""
     return Timeline.replay(run.lesson.config, _commands_before(run, seq), seq, time, keep_events)
 
 

@@ -47,7 +47,12 @@ def the_shelf(request: Request) -> Shelf:
     return shelf
 
 
-AShelf = Annotated[Shelf, Depends(the_shelf)]
+async def _the_shelf(request: Request) -> Shelf:
+    """FastAPI would call a plain function in a thread, for which it may wait behind many pages."""
+    return the_shelf(request)
+
+
+AShelf = Annotated[Shelf, Depends(_the_shelf)]
 Name = Annotated[str, Path(max_length=60)]
 
 
