@@ -7,15 +7,19 @@ browser downloads the program, and then needs no server. That browser's first pr
 Chromium.
 
 In the *lecture hall*, each of 200 phones opens a claim of *Show me…* or a lesson's *Try it*, and crashes a
-server. `python -m benchmarks.lab` measures only that, in half a minute.
+server. `python -m benchmarks.lab [PHONES]` measures only that, in a minute. With `taskset -c 0` before it,
+server and phones share one core.
 """
 
 from __future__ import annotations
 
 import asyncio
+import gzip
 import json
 import random
 import re
+import resource
+import sys
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
 from contextlib import asynccontextmanager, contextmanager
@@ -29,6 +33,9 @@ from tempfile import TemporaryDirectory
 from typing import Any
 
 import httpx
+import msgspec
+import psutil
+import uvloop
 from websockets.asyncio.client import ClientConnection, connect
 
 from app.resources import STATIC
@@ -80,7 +87,7 @@ class Socket:
         while True:
             text = await self._connection.recv(decode=False)
             if text.startswith((b'{"type":"ok"', b'{"type":"refused"')):
-                return json.loads(text)
+                return msgspec.json.decode(text)
             if text.startswith(b'{"type":"events"') and b'"events":[[' in text:
                 self._batch = text
 
@@ -122,6 +129,23 @@ class Lab:
             headers=ONE_ADDRESS,
         )  # fmt: skip
 
+    async def fetch(self, path: str, body: object = None) -> bytes:
+        """Get a path, or post to it. The phones share the server's cores, and httpx doubles their work."""
+        data = b"" if body is None else json.dumps(body).encode()
+        headers = ONE_ADDRESS | {"host": f"127.0.0.1:{self.port}", "accept-encoding": "gzip"}
+        headers |= {
+            "connection": "close",
+            "content-type": "application/json",
+            "content-length": str(len(data)),
+        }
+        lines = [f"{'POST' if data else 'GET'} {path} HTTP/1.1", *map(": ".join, headers.items()), "", ""]
+        reader, writer = await asyncio.open_connection("127.0.0.1", self.port)
+        writer.write("\r\n".join(lines).encode() + data)
+        head, _, answer = (await reader.read()).partition(b"\r\n\r\n")
+        writer.close()
+        assert data or head.startswith(b"HTTP/1.1 200"), head
+        return gzip.decompress(answer) if b"content-encoding: gzip" in head else answer
+
     @asynccontextmanager
     async def enter(
         self, room: str, token: str | None = None, service: str = "raft"
@@ -151,11 +175,10 @@ class Lab:
     async def in_lesson(self, delay: float, commands: tuple[str, ...] = COMMANDS) -> None:
         await asyncio.sleep(delay)
         began = time.monotonic()
-        async with self.browser() as http:
-            made = (await http.post(f"/api/lessons/{LESSON}/rooms", json={"step": STEP})).json()
-            if "code" in made:
-                (await http.get(f"/api/lessons/{LESSON}/moment?step={STEP}")).raise_for_status()
-                return await self.move_to_browser(made)
+        made = json.loads(await self.fetch(f"/api/lessons/{LESSON}/rooms", {"step": STEP}))
+        if "code" in made:
+            await self.fetch(f"/api/lessons/{LESSON}/moment?step={STEP}")
+            return await self.move_to_browser(made)
         async with self.enter(made["id"], made["token"]) as socket:
             await socket.ask("transport", action="play")
             return await self.press(socket, began, commands)
@@ -164,11 +187,10 @@ class Lab:
         """Load the page, which plays the claim by itself, and ask for a room at the first touch."""
         moment, server = touch_of(claim)
         await asyncio.sleep(delay)
-        async with self.browser() as http:
-            (await http.get(claim.address)).raise_for_status()
-            await asyncio.sleep(WATCH_SECONDS)
-            began = time.monotonic()
-            made = (await http.post("/api/rooms", json={"scenario": claim.name, "time": moment})).json()
+        await self.fetch(claim.address)
+        await asyncio.sleep(WATCH_SECONDS)
+        began = time.monotonic()
+        made = json.loads(await self.fetch("/api/rooms", {"scenario": claim.name, "time": moment}))
         if "code" in made:
             return await self.move_to_browser(made)
         async with self.enter(made["id"], made["token"], claim.scenario.protocol) as socket:
@@ -243,14 +265,23 @@ def touch_of(claim: Claim) -> tuple[int, str]:
 
 
 @contextmanager
-def server(**settings: str) -> Iterator[int]:
+def server(**settings: str) -> Iterator[tuple[int, psutil.Process]]:
     with TemporaryDirectory() as folder:
         usual = {"port": "0", "zookeeper": "false", "live_loopback_drives": "false"}
         chosen = usual | {"database": str(Path(folder, "db"))} | settings
         with process("app", "serve", **{f"QUORUMSCOPE_{k.upper()}": v for k, v in chosen.items()}) as it:
             port = port_of(it)
             httpx.get(f"http://127.0.0.1:{port}/live", timeout=PATIENCE)  # the teacher has looked first
-            yield port
+            yield port, psutil.Process(it.pid)
+
+
+def processor_seconds(of: psutil.Process) -> float:
+    return float(sum(of.cpu_times()[:2]))
+
+
+def switches_of_ended_children() -> int:
+    used = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return used.ru_nvcsw + used.ru_nivcsw
 
 
 async def crowd(place: str, lab: Lab, visit: Callable[[Lab, float], Awaitable[None]]) -> list[Ratio]:
@@ -265,13 +296,13 @@ async def crowd(place: str, lab: Lab, visit: Callable[[Lab, float], Awaitable[No
     ]
 
 
-async def lecture_hall(port: int) -> list[Ratio]:
+async def lecture_hall(port: int, phones: int) -> list[Ratio]:
     """Let the phones come within `PRESS_SECONDS`, and keep their rooms for as long. The wait for an answer
     includes making the room and connecting to it."""
     watching, trying, listed = Lab(port), Lab(port), list(claims().values())
     for claim in listed:
         touch_of(claim)
-    delays = [PRESS_SECONDS * n / VISITORS for n in range(VISITORS)]
+    delays = [PRESS_SECONDS * n / phones for n in range(phones)]
     await asyncio.gather(
         *(watching.in_claim(delay, claim) for delay, claim in zip(delays[::2], cycle(listed))),
         *(trying.in_lesson(delay, COMMANDS[:1]) for delay in delays[1::2]),
@@ -280,20 +311,31 @@ async def lecture_hall(port: int) -> list[Ratio]:
     detail = f"median {median(waits):.2f} s; at worst {max(watching.waits):.2f} s in a claim"
     detail += f", and {max(trying.waits):.2f} s in Try it"
     return [
-        Ratio("lecture hall: refusals", len(refusals), 0, False, " ".join({*refusals})),
+        Ratio(f"lecture hall of {phones}: refusals", len(refusals), 0, False, " ".join({*refusals})),
         Ratio("phones that are sent to their browsers", watching.in_browsers + trying.in_browsers, 0, False),
         Ratio("seconds to 95 % of the answers to a crash", waits[len(waits) * 95 // 100], 1, False, detail),
     ]
 
 
-def report_of_hall() -> list[Ratio]:
-    with server() as port:
+def report_of_hall(phones: int = VISITORS) -> list[Ratio]:
+    """The server's limits on rooms grow with a hall that is larger than usual."""
+    limits = {"max_rooms": str(2 * phones), "rooms_per_minute": str(phones)} if phones > VISITORS else {}
+    switches = switches_of_ended_children()
+    with server(**limits) as (port, running):
         httpx.get(f"http://127.0.0.1:{port}/api/scenarios", timeout=PATIENCE)  # a new server reads them first
-        return asyncio.run(lecture_hall(port))
+        began, computed, own = time.monotonic(), processor_seconds(running), time.process_time()
+        answers = uvloop.run(lecture_hall(port, phones))
+        computed = processor_seconds(running) - computed
+        detail = f"in {time.monotonic() - began:.0f} s; the phones took {time.process_time() - own:.1f}"
+    return [
+        *answers,
+        Ratio("processor seconds of the server", computed, None, False, detail),
+        Ratio("its context switches, with its start", switches_of_ended_children() - switches, None, False),
+    ]
 
 
 def first_press_in_browser() -> Ratio:
-    with server(max_copies="0") as port, chromium() as browser:
+    with server(max_copies="0") as (port, _), chromium() as browser:
         page = browser.new_page(**PHONE)
         page.goto(f"http://127.0.0.1:{port}/live")
         page.locator('.ready .node[data-node="n1"]').click()
@@ -306,11 +348,11 @@ def first_press_in_browser() -> Ratio:
 
 def report() -> Iterator[Ratio]:
     for place, visit in {"live room": Lab.in_live_room, "Try it": Lab.in_lesson, "game": Lab.in_game}.items():
-        with server() as port:
+        with server() as (port, _):
             yield from asyncio.run(crowd(place, Lab(port), visit))
     yield from report_of_hall()
     yield first_press_in_browser()
 
 
 if __name__ == "__main__":
-    print(*report_of_hall(), sep="\n")
+    print(*report_of_hall(*map(int, sys.argv[1:])), sep="\n")
