@@ -7,8 +7,8 @@ import json
 import statistics
 import tempfile
 import time
-from collections.abc import Awaitable, Callable
-from contextlib import suppress
+from collections.abc import AsyncIterator, Awaitable, Callable
+from contextlib import asynccontextmanager, suppress
 from pathlib import Path
 from typing import Any
 
@@ -97,23 +97,30 @@ async def _delay(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> 
     later = asyncio.get_running_loop().call_later
     with suppress(ConnectionError):
         while data := await reader.read(2**16):
-            later(DELAY, writer.write, data)
+            later(DELAY, lambda it: writer.is_closing() or writer.write(it), data)
     later(DELAY, writer.close)
 
 
-async def _phone(port: int) -> dict[str, list[float]]:
-    lead, _ = await _open_class(port)
+@asynccontextmanager
+async def distant(port: int) -> AsyncIterator[str]:
+    """Yield an address at which the server is `DELAY` away."""
 
     async def relay(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         answers, requests = await asyncio.open_connection("127.0.0.1", port)
         with suppress(asyncio.CancelledError):
             await asyncio.gather(_delay(reader, requests), _delay(answers, writer))
 
-    async with await asyncio.start_server(relay, "127.0.0.1") as line, async_playwright() as playwright:
+    async with await asyncio.start_server(relay, "127.0.0.1") as line:
+        yield f"http://127.0.0.1:{line.sockets[0].getsockname()[1]}"
+
+
+async def _phone(port: int) -> dict[str, list[float]]:
+    lead, _ = await _open_class(port)
+    async with distant(port) as address, async_playwright() as playwright:
         browser = await playwright.chromium.launch(executable_path=find(), args=list(FLAGS))
         page = await browser.new_page(viewport={"width": 390, "height": 844})
         page.set_default_timeout(120_000)
-        await page.goto(f"http://127.0.0.1:{line.sockets[0].getsockname()[1]}/join?id={lead.id}")
+        await page.goto(f"{address}/join?id={lead.id}")
         await page.locator("#enter:enabled").click()
         await page.wait_for_selector(".k-caption")
         is_drawn = "it => document.querySelector(`.stage-box[data-service='${it}'] .node`)"

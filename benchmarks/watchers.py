@@ -1,0 +1,129 @@
+"""The server's share of a core while 200 visitors only watch their own copies of the live room.
+
+One page in Chromium presses *Start over*, and then nothing. What it sends is recorded, and each visitor sends
+the same at the same pace. So the figure follows the page's code.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import time
+from dataclasses import dataclass, field
+from secrets import token_hex
+from typing import Any
+
+import psutil
+from playwright.sync_api import WebSocket
+from websockets.asyncio.client import ClientConnection, connect
+
+from benchmarks.browser import chromium
+from benchmarks.lab import ONE_ADDRESS, PRESS_SECONDS, VISITORS, processor_seconds, server
+from benchmarks.measure import Ratio
+from tests.serving import PATIENCE
+
+ONLY_BY_NAME = True
+GOAL = 0.1
+SETTLE_SECONDS, MEASURED_SECONDS = 15.0, 30.0
+"""The measurement begins so long after the last visitor has come, and lasts so long."""
+STAY_SECONDS = PRESS_SECONDS + SETTLE_SECONDS + MEASURED_SECONDS
+ANSWERS = (b'{"type":"ok"', b'{"type":"refused"')
+
+
+@dataclass
+class Recording:
+    """What a page has sent, by the seconds since it connected, and the answers by their ids."""
+
+    sent: list[tuple[float, str]] = field(default_factory=list)
+    answers: dict[int, dict[str, Any]] = field(default_factory=dict)
+
+    def listen(self, socket: WebSocket) -> None:
+        began = time.monotonic()
+        socket.on("framesent", lambda text: self.sent.append((time.monotonic() - began, str(text))))
+        socket.on("framereceived", self._note_answer)
+
+    def _note_answer(self, text: str | bytes) -> None:
+        if (message := json.loads(text))["type"] in ("ok", "refused"):
+            self.answers[message["id"]] = message
+
+
+def record(port: int) -> Recording:
+    recording = Recording()
+    with chromium() as browser:
+        other, page = browser.new_page(), browser.new_page(viewport={"width": 1366, "height": 640})
+        page.on("websocket", recording.listen)
+        for it in (other, page):  # somebody who is alone may start the room itself over
+            it.goto(f"http://127.0.0.1:{port}/live?show=raft")
+            it.wait_for_selector(".ready .node")
+        page.click(".start-over")
+        page.wait_for_selector(".own-copy")
+        other.close()
+        page.wait_for_timeout(1000 * STAY_SECONDS)
+    return recording
+
+
+@dataclass
+class Visitor:
+    """Repeats a recording, with secrets and branches of its own."""
+
+    recording: Recording
+    own_names: dict[str, str] = field(default_factory=dict)
+    refusals: list[str] = field(default_factory=list)
+    has_copy: bool = False
+
+    async def watch(self, port: int, delay: float) -> None:
+        await asyncio.sleep(delay)
+        hello = json.loads(self.recording.sent[0][1])
+        self.own_names = {hello[key]: token_hex(len(hello[key]) // 2) for key in ("page", "tab")}
+        address = f"ws://127.0.0.1:{port}/ws/rooms/live"
+        async with connect(
+            address, max_size=None, open_timeout=PATIENCE, additional_headers=ONE_ADDRESS
+        ) as socket:
+            await asyncio.gather(self._send(socket), self._read(socket))
+
+    async def _send(self, socket: ClientConnection) -> None:
+        began = time.monotonic()
+        for seconds, text in self.recording.sent:
+            await asyncio.sleep(began + seconds - time.monotonic())
+            for recorded, own in self.own_names.items():
+                text = text.replace(f'"{recorded}"', f'"{own}"')
+            await socket.send(text)
+
+    async def _read(self, socket: ClientConnection) -> None:
+        while True:
+            if (text := await socket.recv(decode=False)).startswith(ANSWERS):
+                self._compare(json.loads(text))
+
+    def _compare(self, answer: dict[str, Any]) -> None:
+        recorded = self.recording.answers.get(answer["id"], answer)
+        if answer["type"] != recorded["type"]:
+            self.refusals.append(answer.get("code", "accepted"))
+        elif answer.get("branch") != recorded.get("branch"):
+            self.own_names[recorded["branch"]], self.has_copy = answer["branch"], True
+
+
+async def measure(port: int, running: psutil.Process, visitors: list[Visitor]) -> float:
+    async with asyncio.TaskGroup() as group:
+        delays = (PRESS_SECONDS * n / len(visitors) for n in range(len(visitors)))
+        tasks = [group.create_task(it.watch(port, delay)) for it, delay in zip(visitors, delays, strict=True)]
+        await asyncio.sleep(PRESS_SECONDS + SETTLE_SECONDS)
+        began, computed = time.monotonic(), processor_seconds(running)
+        await asyncio.sleep(MEASURED_SECONDS)
+        share = (processor_seconds(running) - computed) / (time.monotonic() - began)
+        for task in tasks:
+            task.cancel()
+    return share
+
+
+def report() -> list[Ratio]:
+    with server(max_copies=str(VISITORS + 1)) as (port, running):
+        recording = record(port)
+        visitors = [Visitor(recording) for _ in range(VISITORS)]
+        share = asyncio.run(measure(port, running, visitors))
+    refusals = [code for it in visitors for code in it.refusals]
+    detail = f"a page sends {len(recording.sent)} messages in {STAY_SECONDS:.0f} s"
+    return [
+        Ratio("visitors with a copy of their own", sum(it.has_copy for it in visitors), VISITORS, True),
+        Ratio("answers unlike those to the real page", len(refusals), 0, False, " ".join({*refusals})),
+        Ratio("the server's share of a core while they watch", share, GOAL, False, detail),
+    ]
