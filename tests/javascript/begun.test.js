@@ -10,19 +10,18 @@ const HELLO = {type: 'hello', version: 1};
 afterEach(() => line.close());
 
 /** A room that is played: whether its page is told that time goes on. @param {Promise<any>} reached when the program has come */
-async function played(reached, run = RUN, hasStories = false) {
+async function played(reached, run = RUN, hello = HELLO) {
   const told = [];
   line = new BegunLine(Promise.resolve({run: 'run', speed: 0.02, news: []}), {
     file: async () => run,
     reach: () => reached,
     open: () => {},
-    hasStories,
   });
   line.onmessage = ({data}) => {
     const {transport} = JSON.parse(data);
     if (transport) told.push(transport.playing);
   };
-  await line.begin(HELLO);
+  await line.begin({...hello});
   return told;
 }
 
@@ -59,21 +58,19 @@ test('the silence before the first event passes in a second, unless somebody has
   assert.deepEqual(await after(1000, 0.01), [10_000, 0]);
 });
 
-test('the first event waits for its story, but not for ever', async t => {
+test('a recording stands still for a page that leads, until that moves it or gives up the lead', async t => {
   let wall = 0;
   t.mock.method(performance, 'now', () => wall);
   const after = ms => {
     for (const end = wall + ms; wall < end; line.tick()) wall += 50;
     return line.now;
   };
-  await played(null, {...RUN, silentUntil: 20_000}, true);
-  assert.equal(after(5000), 20_000);
-  assert.ok(after(5000) > 20_000);
-  line.close();
-  await played(null, {...RUN, silentUntil: 0}, true);
-  assert.equal(after(1000), 0);
-  line.send(JSON.stringify({type: 'tell', steps: [], count: 0, seconds: 0}));
-  assert.equal(after(1000), 20_000);
+  await played(null, RUN, {...HELLO, leads: true});
+  assert.equal(after(5000), 0);
+  line.send(JSON.stringify({type: 'tell', steps: [], count: 0, seconds: 1, keep: true, until: 5000}));
+  assert.equal(after(1000), 5000);
+  line.send(JSON.stringify({type: 'lead', leads: false}));
+  assert.equal(after(1000), 25_000);
 });
 
 test('a story is told from the recording, and a command takes over at the moment on screen', async () => {
@@ -90,10 +87,10 @@ test('a story is told from the recording, and a command takes over at the moment
   const send = message => line.send(JSON.stringify(message)) ?? heard.at(-1);
   const ahead = () => send({type: 'ahead', services: ['raft'], span: 400});
 
-  assert.deepEqual([ahead().events.map(([seq]) => seq), ahead().news], [[1, 3, 4], true]);
+  assert.deepEqual([ahead().events.map(([seq]) => seq), ahead().newsUntil], [[1, 3, 4], 100]);
   send({type: 'tell', steps: [{}], count: 2, seconds: 1, until: 150});
   line.tick();
-  assert.deepEqual([line.now, line.transport().story.holds, ahead().news, reached], [150, true, false, []]);
+  assert.deepEqual([line.now, line.transport().story.holds, ahead().newsUntil, reached], [150, true, 0, []]);
   send({type: 'command', text: 'crash n1', seen: {seq: 3, time: 320}});
   assert.deepEqual(reached, [[3, 320]]);
 });

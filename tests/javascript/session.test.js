@@ -12,9 +12,11 @@ const CALM = {
   holder: 'nobody',
   hasFuture: true,
   hasOutrun: false,
-  isCommanding: false,
+  isLed: true,
+  isPressing: false,
+  isHeard: true,
   isUnattended: false,
-  mayStart: false,
+  wanted: '',
 };
 const room = more => ({type: 'room', room: {...CALM, ...more}});
 const request = purpose => ({type: 'request', purpose});
@@ -24,7 +26,8 @@ const failed = isOffline => ({type: 'failed', id: null, isOffline});
 const [CONFIRMED, TIMEOUT] = ['confirmed', 'timeout'].map(type => ({type, id: null}));
 const [ENDED, CANCEL] = [{type: 'ended'}, {type: 'cancel'}];
 const OFFLINE = room({isOnline: false});
-const LEADING = [request('action'), answer('leading'), CONFIRMED];
+const TELLING = [request('action'), answer('telling'), CONFIRMED];
+const RESTING = [room({wanted: 'rest'}), answer('resting')];
 
 const step = (state, input) => decide(state, input.id === null ? {...input, id: state.id} : input);
 
@@ -36,98 +39,98 @@ function after(...inputs) {
 
 test("a follower shows the room's story", () => {
   assert.equal(after(room()), 'following mirror');
-  assert.equal(after(room({holder: 'other', mayStart: true})), 'following mirror');
+  assert.equal(after(room({holder: 'other', wanted: 'rest'})), 'following mirror');
+});
+
+test('a page that leads opens with a look-ahead, and rests on it', () => {
+  assert.equal(after(room({wanted: 'rest'})), 'opening rest');
+  assert.equal(after(RESTING), 'resting play');
+  assert.equal(after(RESTING, room()), 'resting mirror');
+  assert.equal(after(RESTING, room({wanted: 'due'})), 'waiting due');
+});
+
+test('a rest ends with its look-ahead, its place or the lead', () => {
+  for (const change of [{hasFuture: false}, {place: 'there'}])
+    assert.equal(after(RESTING, room({...change, wanted: 'rest'})), 'opening forget rest');
+  for (const change of [{isLed: false}, {holder: 'other'}]) assert.equal(after(RESTING, room(change)), 'following mirror');
+  assert.equal(after(RESTING, OFFLINE), 'following');
+});
+
+test('while a press is on its way, nothing begins by itself', () => {
+  const pressing = {isPressing: true, wanted: 'rest', holder: 'self'};
+  assert.equal(after(room(pressing)), 'following');
+  assert.equal(after(RESTING, room({...pressing, isLed: false})), 'resting');
+  assert.equal(after(TELLING, room({...pressing, place: 'there'})), 'following drop');
 });
 
 test('an action drops the story before, and plays its own', () => {
-  assert.equal(after(LEADING, request('action')), 'requesting drop action');
-  assert.equal(after(request('action'), answer('leading')), 'leading play');
+  assert.equal(after(TELLING, request('action')), 'waiting drop action');
+  assert.equal(after(request('action'), answer('telling')), 'telling play');
   assert.equal(after(request('action'), answer('behind')), 'behind play');
 });
 
 test('an outdated answer, failure or time-out changes nothing', () => {
-  for (const input of [answer('leading'), failed(false), TIMEOUT])
-    assert.equal(after(request('action'), request('action'), {...input, id: 1}), 'requesting');
+  for (const input of [answer('telling'), failed(false), TIMEOUT])
+    assert.equal(after(request('action'), request('action'), {...input, id: 1}), 'waiting');
 });
 
-test('a request that comes to nothing lets go of the clock', () => {
-  for (const input of [answer('nothing'), failed(false), TIMEOUT, CANCEL])
-    assert.equal(after(request('action'), input), 'releasing drop release');
-});
-
-test("looking out keeps the room's story on screen, whatever comes of it", () => {
-  const looking = room({mayStart: true});
-  assert.equal(after(looking), 'requesting upcoming');
-  assert.equal(after(looking, room()), 'requesting mirror');
-  assert.equal(after(looking, room({holder: 'other'})), 'following mirror');
-  for (const input of [answer('nothing'), failed(true), failed(false)])
-    assert.equal(after(looking, input), 'following');
+test("a request that comes to nothing ends the room's story, unless it is one between two stories", () => {
+  for (const input of [answer('nothing'), failed(false), TIMEOUT]) {
+    assert.equal(after(request('action'), input), 'following drop release');
+    for (const purpose of ['rest', 'due', 'upcoming']) assert.equal(after(request(purpose), input), 'following');
+  }
 });
 
 test('a story does not lose a clock that the room has not given it yet', () => {
-  assert.equal(after(request('upcoming'), answer('leading'), room()), 'leading');
-  assert.equal(after(LEADING, room({holder: 'self'}), TIMEOUT), 'leading');
+  assert.equal(after(request('upcoming'), answer('telling'), room()), 'telling');
+  assert.equal(after(TELLING, room({holder: 'self'}), TIMEOUT), 'telling');
 });
 
 test('a story ends with its future, its place or its clock', () => {
-  for (const change of [{hasFuture: false}, {place: 'there'}, {holder: 'other'}, {holder: 'nobody'}])
-    assert.equal(after(LEADING, room({holder: 'self', ...change})), 'following drop');
+  for (const change of [{hasFuture: false}, {place: 'there'}])
+    assert.equal(after(TELLING, room({holder: 'self', ...change})), 'following drop release');
+  for (const holder of ['other', 'nobody']) assert.equal(after(TELLING, room({holder})), 'following drop mirror');
 });
 
-test('a story that has been read lets go, and waits for the room to confirm that', () => {
-  assert.equal(after(LEADING, ENDED), 'releasing finish');
-  assert.equal(after(LEADING, ENDED, room({holder: 'self'})), 'releasing');
-  assert.equal(after(LEADING, ENDED, room()), 'following mirror');
-  assert.equal(after(LEADING, ENDED, room(), {type: 'lead-again'}), 'leading');
+test("a story goes on in the room that has taken its recording's place", () => {
+  assert.equal(after(TELLING, room({holder: 'former'})), 'telling announce');
+  assert.equal(after(TELLING, room({holder: 'former'}), room({holder: 'former'})), 'telling');
 });
 
-test('an absent driver is told, and starts no story before acting again', () => {
-  const overtaken = [...LEADING, room({isUnattended: true})];
-  assert.equal(after(overtaken), 'following drop overtaken');
-  assert.equal(after(overtaken, room({mayStart: true})), 'following mirror');
-  assert.equal(after(overtaken, LEADING, ENDED, room({mayStart: true})), 'requesting upcoming');
+test('after a story the page rests, and ignores what the room says until that has heard of the end', () => {
+  assert.equal(after(TELLING, ENDED), 'resting finish');
+  assert.equal(after(TELLING, ENDED, room({holder: 'self', isHeard: false})), 'resting');
+  assert.equal(after(TELLING, ENDED, room(), {type: 'tell-again'}), 'telling');
 });
+
+test('an absent driver is told', () => assert.equal(after(TELLING, room({isUnattended: true})), 'following drop overtaken mirror'));
 
 test('a lost connection keeps the story, unless another driver has taken the clock', () => {
-  assert.equal(after(LEADING, OFFLINE), 'offline');
-  assert.equal(after(LEADING, failed(true)), 'offline');
-  for (const holder of ['former', 'nobody']) assert.equal(after(LEADING, OFFLINE, room({holder})), 'requesting resume');
-  assert.equal(after(LEADING, OFFLINE, room({holder: 'other'}), room({holder: 'other'})), 'following mirror');
+  assert.equal(after(TELLING, OFFLINE), 'offline');
+  assert.equal(after(TELLING, failed(true)), 'offline');
+  for (const holder of ['former', 'nobody']) assert.equal(after(TELLING, OFFLINE, room({holder})), 'waiting resume');
+  assert.equal(after(TELLING, OFFLINE, room({holder: 'other'}), room({holder: 'other'})), 'following mirror');
 });
 
-test('a story that cannot be resumed lets go, and says so', () =>
-  assert.equal(after(LEADING, OFFLINE, room(), answer('lost')), 'releasing drop release lost'));
+test('a story that cannot be resumed ends, and the page says so', () =>
+  assert.equal(after(TELLING, OFFLINE, room(), answer('lost')), 'following lost drop release'));
 
-test('a reloaded page resumes its story', () => assert.equal(after(room({holder: 'former'})), 'requesting resume'));
-
-test('a clock that is held without a story is let go, unless a command is on its way', () => {
-  assert.equal(after(room({holder: 'self'})), 'releasing release');
-  assert.equal(after(room({holder: 'self', isCommanding: true})), 'following drop');
-});
-
-test('a release is sent once, and decided again after a lost connection', () => {
-  const releasing = [room({holder: 'former'}), answer('nothing')];
-  assert.equal(after(releasing, room({holder: 'former'})), 'releasing');
-  assert.equal(after(releasing, OFFLINE, room({holder: 'former'})), 'requesting resume');
-});
-
-test('a leap holds the clock until a time-out or a lost connection', () => {
-  const holding = [request('leap'), answer('holding')];
-  assert.equal(after(holding, room({holder: 'self'})), 'holding');
-  for (const input of [TIMEOUT, room({holder: 'former'})])
-    assert.equal(after(holding, input), 'releasing drop release');
+test('a reloaded page resumes its story, but not while its release is on its way', () => {
+  assert.equal(after(room({holder: 'former'})), 'waiting resume');
+  assert.equal(after(room({holder: 'former', isHeard: false})), 'following');
 });
 
 test('a story from the past needs no future, and ends with its place or its followers', () => {
   const behind = [request('action'), answer('behind'), CONFIRMED];
   const outrun = {holder: 'self', hasFuture: false, hasOutrun: true};
   assert.equal(after(behind, room(outrun)), 'behind');
-  assert.equal(after(behind, ENDED), 'releasing drop release');
+  assert.equal(after(behind, ENDED), 'following drop release');
   assert.equal(after(behind, OFFLINE), 'offline');
-  for (const more of [{holder: 'other'}, {place: 'there'}])
-    assert.equal(after(behind, room({...outrun, ...more})), 'following drop');
-  assert.match(after(LEADING, room(outrun)), /^requesting/);
+  for (const more of [{holder: 'other'}, {place: 'there'}]) assert.match(after(behind, room({...outrun, ...more})), /^following drop/);
+  assert.equal(after(TELLING, room(outrun)), 'waiting resume');
 });
+
+const isRequesting = ({name}) => name === 'opening' || name === 'waiting';
 
 test('after random inputs, only a request is played, and a free room leads back to following', () => {
   for (let seed = 1; seed <= 300; seed++) {
@@ -136,9 +139,9 @@ test('after random inputs, only a request is played, and a free room leads back 
     let state = START;
     for (let count = choose([5, 12, 40]); count > 0; count--) {
       const holder = choose(['nobody', 'self', 'former', 'other']);
-      const seen = room({holder, isOnline: flag(), hasFuture: flag(), isUnattended: flag(), mayStart: flag()});
-      const late = {...answer('leading'), id: state.id - 1};
-      const awaited = state.name === 'requesting' ? [answer(choose(['leading', 'behind', 'holding', 'nothing']))] : [];
+      const seen = room({holder, isOnline: flag(), hasFuture: flag(), isUnattended: flag(), isPressing: !flag(), wanted: choose(['', 'rest', 'due'])});
+      const late = {...answer('telling'), id: state.id - 1};
+      const awaited = isRequesting(state) ? [answer(choose(['telling', 'behind', 'resting', 'nothing']))] : [];
       const asked = request(choose(['action', 'upcoming', 'resume', 'leap']));
       const input = choose([
         seen,
@@ -156,7 +159,7 @@ test('after random inputs, only a request is played, and a free room leads back 
       const has = type => effects.some(effect => effect.type === type);
       assert.ok(!has('play') || awaited.includes(input), `seed ${seed}`);
       assert.ok(next.name === state.name || next.id > state.id || awaited.includes(input), `seed ${seed}`);
-      assert.ok(!has('request') || next.name === 'requesting', `seed ${seed}`);
+      assert.ok(!has('request') || isRequesting(next), `seed ${seed}`);
       state = next;
     }
     const free = room({place: 'there'});

@@ -45,7 +45,7 @@ class BrokenClients:
 def break_will(room: Room, monkeypatch: pytest.MonkeyPatch, after: float = 0.02) -> None:
     driver = join(room, drives=True)
     driver.ask(wire.Will(1, ("crash n1",), after))
-    monkeypatch.setattr(room, "_command", raise_bug)
+    monkeypatch.setattr(room.execution, "execute", raise_bug)
     driver.leave()
 
 

@@ -126,7 +126,7 @@ function disconnect(state) {
  * @param {State} state @param {Room} room @returns {Result} */
 function goOn(state, room) {
   if (room.isPressing) return [state, []];
-  if (room.holder === 'former') return request(state, 'resume');
+  if (room.holder === 'former') return room.isHeard ? request(state, 'resume') : [state, []];
   return room.wanted && room.holder !== 'other' ? request(state, room.wanted) : [state, keepUp(room)];
 }
 
