@@ -100,7 +100,7 @@ def test_a_report_does_not_pass_a_command_that_its_sender_has_not_seen() -> None
     room = make_room()
     leader, seen = page(room), room.tree.current.timeline.head
     room.command("crash n1", None)
-    with pytest.raises(Refused, match="story-overtaken"):
+    with pytest.raises(Refused, match="Another command"):
         report(leader, 300_000, after=seen)
     assert time_of(leader) == 0
 
