@@ -160,6 +160,7 @@ class Lab:
             secrets = {"token": token, "page": token_hex(), "tab": token_hex()}
             await it.send(json.dumps({"type": "hello", "version": 1, "actions": True} | secrets))
             socket = Socket(it, service)
+            await socket.ask("lead", leads=True)  # not in the hello, for which 1.5.0 would hang up
             await socket.ask("show", services=[service], background=False, rests=True)
             yield socket
 

@@ -53,7 +53,7 @@ async def press(page: Page, selector: str) -> None:
 async def timed(page: Page, selector: str, right: str | None = None) -> Wait:
     """Without `right`, the right sentence is the one on which the page comes to rest."""
     await page.locator(selector).filter(visible=True).first.click()
-    await page.wait_for_function(HAS_COME, arg=right, timeout=1000 * PATIENCE)
+    await page.wait_for_function(HAS_COME, arg=right)
     await page.wait_for_timeout(LOOK_MS)
     said = await page.evaluate(SINCE_PRESS)
     arrival = max(seconds for seconds, words in said if words == (right or said[-1][1]))
@@ -85,6 +85,7 @@ async def measure(port: int) -> dict[str, list[Wait]]:
         browser = await playwright.chromium.launch(executable_path=find(), args=list(FLAGS))
         for _ in range(1 + ROUNDS):
             page = await browser.new_page(viewport={"width": 1366, "height": 640})
+            page.set_default_timeout(1000 * PATIENCE)
             await page.add_init_script(STEP_PACE + WATCH)
             async for name, wait in visit(page, address):
                 waits[name].append(wait)
