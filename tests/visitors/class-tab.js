@@ -23,7 +23,7 @@ class Page {
   /** As in main.js, the class comes after the room's first picture. */
   constructor(ctx, around, seat, modules) {
     Object.assign(this, {ctx, around, seat, notices: []});
-    Object.assign(ctx.story, {speed: seat === 'student' ? 'read' : 'wait', led: true, policy: classPolicy(ctx, seat, () => true)});
+    Object.assign(ctx.story, {speed: seat === 'student' ? 'read' : 'wait', led: true, policy: classPolicy(ctx, seat, undefined, true)});
     ctx.playhead.wantsPace = false;
     ctx.store.fetchJson = url => around.fetch(url);
     Object.assign(this, mountParts(ctx, '', words => this.notices.push(words)));

@@ -18,6 +18,7 @@ export const SPEEDS = ['read', 'double', 'wait'];
  * @property {() => boolean} waitsAtEnd whether it also waits at its last one, and keeps the room's clock
  * @property {() => boolean} mayGoOn whether this page's story may show a later sentence now
  * @property {(mayDrive: boolean) => boolean} mayLead whether this page may lead the room's story
+ * @property {() => boolean} mayRemark whether the narrator may fill a caption for which no story has a sentence
  * @property {() => boolean} expectsPauses whether the viewer needs no notice when another driver pauses for long
  */
 
@@ -27,6 +28,7 @@ export const USUAL_POLICY = {
   waitsAtEnd: () => false,
   mayGoOn: () => true,
   mayLead: mayDrive => mayDrive,
+  mayRemark: () => true,
   expectsPauses: () => false,
 };
 

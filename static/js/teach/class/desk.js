@@ -105,13 +105,7 @@ export class Desk {
   /** @param {import('../../types.js').Ctx} ctx of a room that has been mounted */
   enterRoom(ctx) {
     this.ctx = ctx;
-    if (ctx.story)
-      ctx.story.policy = classPolicy(
-        ctx,
-        role,
-        () => this.hasDetours,
-        () => this.model.everybody.lead,
-      );
+    if (ctx.story) ctx.story.policy = classPolicy(ctx, role, this);
     this.stage = new ClassStage(this);
     this.stage.start();
     this.view.enterRoom?.();
@@ -270,6 +264,11 @@ export class Desk {
       }),
     );
     this.draw();
+  }
+
+  /** Lets the page wait for a press's work. @param {() => unknown} work @returns {Promise<boolean>} whether it has succeeded */
+  during(work) {
+    return this.reportErrors(this.ctx.playhead.activity.during(work));
   }
 
   /** @param {Promise<unknown>|undefined} request */

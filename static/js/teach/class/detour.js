@@ -2,9 +2,6 @@
 
 /** @import {Desk} from './desk.js' */
 
-/** A story's first sentence comes within this time. */
-const OPENING_MS = 2000;
-
 /** The moment that the class returns to. @param {Desk} desk */
 function originOf({ctx: {playhead, store}}) {
   const {branch, seq, time, playing} = playhead.meant;
@@ -28,30 +25,10 @@ export function followCommands(desk) {
   };
 }
 
-/** A page hears of a detour before it has its story. Until then no other sentence flashes up, and afterwards the story
- * is announced, though an earlier detour may have begun with the same one. Its last sentence outlasts it for a moment,
- * and is no news then. @param {Desk} desk */
-export function awaitDetourStories({ctx, model}) {
-  let [wasInDetour, isStoryOver, timer] = [false, false, 0];
-  const hideCaption = (/** @type {boolean} */ hides) => document.body.classList.toggle('detour-opens', hides);
-  const draw = () => {
-    if (ctx.narrator?.speechOf(ctx.lens.service).kind === 'beat') hideCaption(false);
-    else if (isStoryOver) {
-      ctx.commentary?.beats.clear();
-      isStoryOver = false;
-    }
-  };
+/** A detour's story is announced, though an earlier detour may have begun with the same sentence. @param {Desk} desk */
+export function announceStoriesAnew({ctx, model}) {
+  const draw = () => model.clip && ctx.narrator?.speechOf(ctx.lens.service).kind !== 'beat' && ctx.commentary?.beats.clear();
   ctx.playhead.addView({draw});
-  model.subscribe(() => {
-    const isInDetour = Boolean(model.everybody?.detour);
-    if (isInDetour === wasInDetour) return;
-    wasInDetour = isInDetour;
-    isStoryOver ||= !isInDetour;
-    hideCaption(isInDetour);
-    draw();
-    clearTimeout(timer);
-    timer = window.setTimeout(() => hideCaption(false), OPENING_MS);
-  }, ctx.signal);
 }
 
 /** A lesson, a question or a slide has stopped the run, so it is started. A pause that the lead has chosen stays
@@ -62,19 +39,11 @@ function showEffect(desk, origin) {
   const {drives, everybody, question} = desk.model;
   const {detour} = everybody;
   if (!playhead.following) playhead.follow();
-  if (desk.hasDetours && !detour) beginDetour(desk, origin);
+  // The story can come before the answer. A press in between must not go to the screen, which would end the detour.
+  if (desk.hasDetours && !detour) desk.during(() => desk.line.say('improvise', origin));
   const isFirstOfDetour = desk.hasDetours && (!detour || detour.seq === origin.seq);
   const isPolling = question && question.phase !== 'revealed';
   if (isFirstOfDetour || (drives && !isPolling)) playhead.play();
-}
-
-/** The story can come before the answer. A press in between must not go to the screen, which would end the detour.
- * @param {Desk} desk @param {ReturnType<typeof originOf>} origin */
-async function beginDetour(desk, origin) {
-  desk.model.awaitsDetour = true;
-  await desk.say('improvise', origin);
-  desk.model.awaitsDetour = false;
-  desk.draw();
 }
 
 /** A student's own cluster begins paused if the class's is. Its first command starts the clock, as in a lesson, unless the

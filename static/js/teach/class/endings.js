@@ -2,9 +2,8 @@
 
 import {answerIn} from '../../figure/story/motion.js';
 import {loggedActions} from '../../room/actions/action-log.js';
-import {playerOf} from '../../room/actions/common.js';
 import {otherEndingOf} from '../../room/hands/other-ending.js';
-import {commandsOf, isAsPlanned, reachPose, silencesAnybody} from './experiment.js';
+import {commandsOf, isAsPlanned, showPose, silencesAnybody} from './experiment.js';
 
 /** @import {Desk} from './desk.js' */
 
@@ -37,8 +36,6 @@ export class Endings {
   constructor(desk, predicting) {
     this.desk = desk;
     this.predicting = predicting;
-    /** Whether an action is being given again. Its marks come back for a moment, and no press may ask about them. */
-    this.isRepeating = false;
     const {ctx, model} = desk;
     if (ctx.story)
       ctx.story.planned = () => ({before: model.screen.experiment?.before ?? [], isOnStage: isAsPlanned(desk)});
@@ -66,7 +63,7 @@ export class Endings {
 
   /** @returns {Promise<false>} the second half of a double press would skip its first sentence */
   showOther() {
-    return this.repeat(() => this.desk.ctx.actions.run('hands.other-ending')).then(() => false);
+    return this.desk.during(() => this.desk.ctx.actions.runNow('hands.other-ending')).then(() => false);
   }
 
   /** The first ending's branch is gone, so it is run again, to its result and explanation.
@@ -74,32 +71,18 @@ export class Endings {
   showFirst(press) {
     const {desk, predicting} = this;
     const {ctx, model} = desk;
-    return this.repeat(async () => {
+    const isPosed = () => predicting.marks.length > 0 && isAsPlanned(desk);
+    return desk.during(async () => {
       await press('back');
-      const deadline = ctx.playhead.wall() + MAX_POSE_MS;
-      while (!(predicting.marks.length && isAsPlanned(desk)) && ctx.playhead.wall() < deadline)
-        await ctx.hands?.waitBriefly();
-      await reachPose(desk);
+      const timeout = new Promise(resolve => ctx.playhead.later(() => resolve(null), MAX_POSE_MS));
+      if (!isPosed()) await Promise.race([ctx.store.until(isPosed), timeout]);
+      showPose(desk);
       await ctx.hands?.goOn();
-      await (await playerOf(ctx)).request;
       const {asked} = predicting;
       const wasAnswered = asked?.phase === 'revealed';
       if (wasAnswered) await desk.line.say('reopen', {question: asked.id, votes: false});
-      await ctx.actions.run('story.result');
+      await ctx.actions.runNow('story.result');
       if (wasAnswered && model.lead.lecture?.label === 'class.step.explain') await press('next');
     });
-  }
-
-  /** @param {() => unknown} give @returns {Promise<boolean>} whether that has worked */
-  async repeat(give) {
-    const {desk} = this;
-    const giveAndTell = async () => {
-      await give();
-      await (await playerOf(desk.ctx)).request;
-    };
-    this.isRepeating = true;
-    const hasWorked = await desk.reportErrors(giveAndTell()).finally(() => (this.isRepeating = false));
-    desk.draw();
-    return hasWorked;
   }
 }

@@ -8,8 +8,6 @@ import {titleOf} from './experiment-title.js';
 
 /** @import {Desk} from './desk.js' */
 
-const [CATCH_UP_CHECK_MS, MAX_CATCH_UP_MS] = [30, 5000];
-
 /** What was done for a story, in an order that does not depend on the touches.
  * @param {import('../../types.js').Ctx['store']} store @param {import('../../figure/story/types.js').Origin} origin */
 export function commandsOf(store, {actions: [action]}) {
@@ -54,14 +52,13 @@ export function awaitsMarks({ctx: {playhead, store}, model: {everybody, screen}}
   return isAtPose && !playhead.arrangement && store.head <= (screen.experiment?.seq ?? 0);
 }
 
-/** Marks are given at the moment on screen, and one for a message that is not there yet is left out. So a quick press waits for the
- * picture, which may still show the lead-up or the previous ending. @param {Desk} desk */
-export async function reachPose(desk) {
-  const {playhead, store} = desk.ctx;
-  const isElsewhere = () => playhead.shown.seq !== store.head || playhead.shown.time < store.now;
-  const deadline = playhead.wall() + MAX_CATCH_UP_MS;
-  while (isAsPlanned(desk) && playhead.following && isElsewhere() && playhead.wall() < deadline)
-    await new Promise(resolve => playhead.later(() => resolve(null), CATCH_UP_CHECK_MS));
+/** Marks are given at the moment on screen, and one for a message that is not there yet is left out. So a quick press first takes the
+ * picture to the pose, from the lead-up or the previous ending. @param {Desk} desk */
+export function showPose(desk) {
+  const {playhead} = desk.ctx;
+  if (!isAsPlanned(desk) || !playhead.following) return;
+  playhead.follow();
+  playhead.present(playhead.wall());
 }
 
 /** The experiment's title, or that of its other ending, until a question takes its place. @param {Desk} desk */

@@ -38,7 +38,7 @@ async function prove() {
 async function start() {
   const arrival = await prove();
   const {ctx} = frame;
-  if (ctx.story) ctx.story.policy = classPolicy(ctx, role, () => Boolean(lesson || planned));
+  if (ctx.story) ctx.story.policy = classPolicy(ctx, role, undefined, Boolean(lesson || planned));
   await frame.mount();
   const [{View, Desk}] = await Promise.all([
     PARTS[role](),

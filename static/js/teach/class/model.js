@@ -28,8 +28,6 @@ export class ClassModel extends Emitter {
     /** The student's answers by vote. A question that comes back is here before the answer to it. @type {Map<string, string>} */
     this.answers = new Map();
     this.deleted = false;
-    /** Whether this page has begun a detour that the class's socket has yet to confirm. */
-    this.awaitsDetour = false;
     /** This page's clock, less the server's. */
     this.skew = 0;
     this.lang = () => 'en';

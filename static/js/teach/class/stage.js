@@ -3,7 +3,7 @@
 import {isShortcut, keyOf} from '../../core/keys.js';
 import {unconcluded, uncounted} from '../../figure/unconcluded.js';
 import {offerOnlyMoves} from '../../learn/lesson/narrowed.js';
-import {awaitDetourStories, followCommands} from './detour.js';
+import {announceStoriesAnew, followCommands} from './detour.js';
 import {Follower, Guide} from './follow.js';
 import {LessonView} from './lessonview.js';
 import {nameOf} from './model.js';
@@ -47,7 +47,7 @@ export class ClassStage {
     const {model} = desk;
     model.isStoryRunning = () => this.isStoryRunning && !hasToldFate(ctx.playhead.roomPlayer);
     followCommands(desk);
-    awaitDetourStories(desk);
+    announceStoriesAnew(desk);
     this.offerExploring();
     const takesMove = offerOnlyMoves(ctx, () =>
       this.follower.exploring && desk.trial.start ? desk.trial.step?.challenge : null,
@@ -98,6 +98,14 @@ export class ClassStage {
     const {screen, everybody} = this.desk.model;
     if (everybody.ended || this.desk.showsOwnCluster) return false;
     return Boolean((screen.experiment && !everybody.detour) || this.ctx.playhead.arrangement?.length);
+  }
+
+  /** Whether the screen brings its own sentences. They need both sockets, and a remark must not fill the time in between. */
+  get ownsCaption() {
+    const {everybody, screen} = this.desk.model;
+    if (everybody.ended || everybody.isLive || everybody.plays || this.desk.showsOwnCluster) return false;
+    if (screen.experiment) return this.isPosing && (this.ctx.playhead.following || this.player.isUndisturbed);
+    return !everybody.detour && (Boolean(this.lessonView?.step) || (screen.kind === 'lobby' && Boolean(everybody.plan)));
   }
 
   get isStoryRunning() {

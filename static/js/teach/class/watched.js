@@ -20,14 +20,7 @@ export class Watched {
     const {ctx, model} = this.desk;
     const {origin, beat} = ctx.playhead.roomPlayer ?? {};
     const isOfClass = !ctx.store.isPrivate && !model.everybody.plays && !model.everybody.waits;
-    if (
-      !origin?.actions.length ||
-      ctx.playhead.activity.isWaiting ||
-      !beat ||
-      !isOfClass ||
-      !ctx.store.event(origin.after)
-    )
-      return undefined;
+    if (!origin?.actions.length || !beat || !isOfClass || !ctx.store.event(origin.after)) return undefined;
     // Two claims can begin alike, so the same action at the same moment is another story in another live cluster.
     const story = `${model.everybody.plan?.at ?? ctx.store.room.id} ${this.predicting.story}`;
     if (story !== this.current?.story) {
@@ -43,7 +36,7 @@ export class Watched {
     const {store, playhead} = this.desk.ctx;
     const {origin} = playhead.roomPlayer ?? {};
     const name = this.desk.model.everybody.isLive && !store.isPrivate && claimOnStage(store);
-    if (!name || !origin || origin.since || origin.actions.length || playhead.activity.isWaiting) return undefined;
+    if (!name || !origin || origin.since || origin.actions.length) return undefined;
     const link = claimAddress(name);
     if (link !== this.current?.story) {
       const record = Promise.resolve({title: store.room.title ?? {}, link});
@@ -53,8 +46,8 @@ export class Watched {
   }
 
   async follow() {
-    const {line, model} = this.desk;
-    if (model.everybody.ended || !(this.record ?? this.claimRecord)) return;
+    const {ctx, line, model} = this.desk;
+    if (model.everybody.ended || ctx.playhead.activity.isWaiting || !(this.record ?? this.claimRecord)) return;
     const {current, predicting} = this;
     if (!current || current.isReported || !predicting.isAtEnd || line.state !== 'open') return;
     current.isReported = true;
