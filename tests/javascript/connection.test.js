@@ -21,6 +21,24 @@ globalThis.EventSource = class {
 };
 const to = room => new Connection({url: `ws://here/ws/rooms/${room}`, store: {}, token: () => '', lang: () => 'en'});
 
+async function failToOpen(line) {
+  line.open();
+  line.socket.onclose();
+  clearTimeout(line.timer);
+  await new Promise(setImmediate);
+}
+
+test('sockets that fail while the server is away do not lead to plain HTTP', async t => {
+  await import('../../static/js/core/pipe.js');
+  t.mock.timers.enable({apis: ['setTimeout']});
+  t.mock.method(globalThis, 'fetch', async () => new Response('', {status: 502}));
+  const line = to('far');
+  for (let n = 0; n < 6; n++) {
+    await failToOpen(line);
+    assert.equal(line.usesHttp, false);
+  }
+});
+
 test('three sockets that do not open lead to plain HTTP, for rooms on a server', async () => {
   lend({
     has: url => url.includes('own'),
@@ -32,19 +50,15 @@ test('three sockets that do not open lead to plain HTTP, for rooms on a server',
   });
   const far = to('far'),
     own = to('own');
-  for (let n = 0; n < 3; n++) {
-    far.open();
-    far.socket.onclose();
-    clearTimeout(far.timer);
-  }
+  for (let n = 0; n < 3; n++) await failToOpen(far);
   while (!far.usesHttp) await new Promise(setImmediate);
   far.open();
   own.open();
   assert.deepEqual(asked, ['http far', 'device own']);
-  assert.equal(own.usesHttp, false);
+  assert.deepEqual([far.lacksSockets, own.usesHttp], [true, false]);
   far.socket.close();
   clearTimeout(far.timer);
-  assert.equal(far.usesHttp, false);
+  while (far.usesHttp) await new Promise(setImmediate);
 });
 
 /** Connections whose sockets have had no answer for 4 seconds. */
@@ -79,12 +93,20 @@ test('a socket that opens late is kept, and plain HTTP is tried until then', asy
   assert.deepEqual([line.usesHttp, rival.readyState], [false, WebSocket.CLOSED]);
 });
 
-test('sockets without an answer give way to plain HTTP', async t => {
-  for (const line of await waiting(t, 'room', 'class')) {
+test('sockets without an answer give way to plain HTTP, until one opens', async t => {
+  const lines = await waiting(t, 'room', 'class');
+  for (const line of lines) {
     const {socket, rival} = line;
     rival.onopen();
     assert.equal(line.greeted, rival);
     assert.deepEqual([line.usesHttp, socket.readyState], [true, WebSocket.CLOSED]);
+    assert.equal(line.lacksSockets, false, 'this page has had a socket');
+  }
+  for (const line of lines) {
+    const {socket: pipe, rival: socket} = line;
+    socket.onopen();
+    assert.equal(line.greeted, socket);
+    assert.deepEqual([line.usesHttp, pipe.readyState], [false, WebSocket.CLOSED]);
   }
 });
 

@@ -23,13 +23,14 @@ const LONGEST_WAIT = 10000;
 /** A server that owes this page a message is said to stall after this time, beyond the line's round trip. */
 const STALL_MS = 1200;
 const MAX_ROUND_TRIP_MS = 3000;
-/** So many sockets must fail to open before it is believed that the network lets none through. */
+/** So many sockets must fail to open, while the server answers, before the page turns to plain HTTP. */
 const TRIES = 3;
 /** When a connection is neither accepted nor refused within this time, the other way is tried beside it. */
 const OPEN_TIMEOUT_MS = 4000;
 /** The other way, once it is known to be needed: a page's connections share what they have learnt.
  * @type {typeof import('./pipe.js').Pipe|null} */
 let plain = null;
+let hasHadSocket = false;
 const loadPipe = async () => (await import('./pipe.js').catch(() => null))?.Pipe ?? null;
 
 /** Who is told what the server says: a room's store, or a class's model.
@@ -64,7 +65,7 @@ export class Connection extends Emitter {
     this.lostPresses = [];
     /** @type {Line|null} */ this.socket = null;
     this.failures = 0;
-    /** The other way, while it is tried beside a socket that has not opened. @type {Line|null} */ this.rival = null;
+    /** The other way, while it is tried. @type {Line|null} */ this.rival = null;
     /** @type {Map<string, {resolve: (ok: Ok) => void, reject: (e: Refused) => void}>} */
     this.waiting = new Map();
     this.nextId = 1;
@@ -171,6 +172,8 @@ export class Connection extends Emitter {
       opened = true;
       this.failures = 0;
       this.hello(socket);
+      if (overHttp) this.trySocketBeside(socket);
+      else hasHadSocket ||= isFar(this.url);
     };
     socket.onopen = onOpen;
     socket.onmessage = (/** @type {{data: string}} */ event) => {
@@ -178,8 +181,8 @@ export class Connection extends Emitter {
     };
     socket.onclose = () => {
       if (socket !== this.socket) return;
-      if (!opened && isFar(this.url) && (overHttp || ++this.failures >= TRIES)) this.changeWay(overHttp);
       this.onLost();
+      if (!opened && isFar(this.url) && this.state !== 'failed' && !this.isProbing) this.probe(overHttp);
     };
     return onOpen;
   }
@@ -213,6 +216,18 @@ export class Connection extends Emitter {
     }, OPEN_TIMEOUT_MS);
   }
 
+  /** After an outage, plain HTTP may only have been first, because browsers delay a socket after many that have failed.
+   * @param {Line} pipe which has just opened */
+  trySocketBeside(pipe) {
+    const socket = (this.rival = connect(this.url));
+    socket.onopen = () => {
+      this.rival = plain = null;
+      this.onLost();
+      pipe.close();
+      this.use(socket, false)();
+    };
+  }
+
   stopWaiting() {
     clearTimeout(this.timer);
     const {rival} = this;
@@ -230,6 +245,11 @@ export class Connection extends Emitter {
   /** Over plain HTTP, for want of anything better. */
   get usesHttp() {
     return Boolean(plain) && isFar(this.url);
+  }
+
+  /** Whether the network lets no socket through. */
+  get lacksSockets() {
+    return this.usesHttp && !hasHadSocket;
   }
 
   /** @param {{send: (text: string) => void}} socket */
@@ -306,15 +326,17 @@ export class Connection extends Emitter {
     this.become(this.store.branch ? 'reconnecting' : 'connecting');
     const wait = Math.min(LONGEST_WAIT, FIRST_WAIT * 2 ** this.attempts++);
     this.timer = setTimeout(() => this.open(), wait * (0.75 + Math.random() / 2));
-    if (this.attempts > 1 && isFar(this.url) && !this.isProbing) this.probe();
   }
 
-  /** Cuts the back-off short when a server that was away is back. */
-  async probe() {
+  /** Finds out why a connection has not opened. If the server was away, its return cuts the back-off short. Only if it
+   * answers does the failure count against the way. @param {boolean} overHttp */
+  async probe(overHttp) {
     this.isProbing = true;
     const wasAway = await whenReachable();
     this.isProbing = false;
-    if (wasAway && !this.socket) this.wakeUp();
+    this.failures = wasAway ? 0 : this.failures + 1;
+    if (this.failures >= (overHttp ? 1 : TRIES) && this.state !== 'open') this.changeWay(overHttp);
+    else if (wasAway && !this.socket) this.wakeUp();
   }
 
   /** The device has lost its network: a socket would notice only after minutes. */

@@ -190,7 +190,7 @@ export class TopBar {
 
   /** @param {I18n['t']} t */
   drawState(t) {
-    const {state, error, usesHttp: plain, kept} = this.ctx.connection;
+    const {state, error, lacksSockets: plain, kept} = this.ctx.connection;
     const stopped = state === 'open' && 'failed' in this.ctx.store.transport;
     const trouble = stopped ? 'stopped' : state !== 'open' ? state : kept === false ? 'unkept' : plain ? 'plain' : '';
     hide(this.state, !trouble);

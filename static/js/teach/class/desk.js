@@ -233,7 +233,7 @@ export class Desk {
     const isOpen = line.state === 'open';
     let key = line.state === 'reconnecting' ? 'class.offline' : '';
     if (isOpen && !line.kept && role !== 'projector') key = 'class.unkept';
-    else if (isOpen && line.usesHttp && role === 'lead') key = 'class.fallback';
+    else if (isOpen && line.lacksSockets && role === 'lead') key = 'class.fallback';
     return key ? html`<p class="k-line" data-announce>${this.ctx.i18n.t(key)}</p>` : nothing;
   }
 
