@@ -4,10 +4,10 @@
 import {bodyOf} from '../../core/events.js';
 import {shortServiceName} from '../../core/words.js';
 import {predictionFor, standaloneText, wordsOf} from '../../figure/story/prediction.js';
-import {experiment, onService, playerOf} from '../../room/actions/common.js';
+import {experiment, onService} from '../../room/actions/common.js';
 import {isAfterDeparture} from '../../room/hands/undo.js';
 import {Endings, isOtherEnding, outcomeOf} from './endings.js';
-import {commandsOf, isAsPlanned, reachPose, runsWithoutVote, useOwnSentences} from './experiment.js';
+import {commandsOf, isAsPlanned, runsWithoutVote, showPose, useOwnSentences} from './experiment.js';
 import {inBothLanguages} from './languages.js';
 import {haveQuestion} from './marks-question.js';
 import {Watched} from './watched.js';
@@ -45,8 +45,6 @@ export class Predicting {
     this.shown = {names: String(ctx.showing.names), branch: ctx.store.branch};
     /** The last result of `prediction`, and the story that it is about. @type {{story: string, prediction: Prediction|null}} */
     this.cached = {story: '', prediction: null};
-    /** Whether a question is on its way to the class. */
-    this.isAsking = false;
     /** The id of the last question whose run has been reported as over. */
     this.answered = '';
     useOwnSentences(desk);
@@ -119,7 +117,7 @@ export class Predicting {
   /** Whether the next press can ask about those marks; undefined while that is being found out. */
   get marksHaveQuestion() {
     const {desk, marks} = this;
-    if (!marks.length || this.isAsking || this.endings.isRepeating || runsWithoutVote(desk)) return false;
+    if (!marks.length || desk.ctx.playhead.activity.isWaiting || runsWithoutVote(desk)) return false;
     return Boolean(isAsPlanned(desk) && desk.model.lead.lecture?.question) || haveQuestion(desk, marks);
   }
 
@@ -239,23 +237,18 @@ export class Predicting {
    * @param {() => Promise<[event: string, fields: Ask]|null>} prepare */
   async askWith(prepare) {
     const {desk} = this;
-    const {ctx} = desk;
     let isAsked = false;
-    const send = async () => {
+    await desk.during(async () => {
       if (this.marks.length) {
-        await reachPose(desk);
-        await ctx.hands?.goOn();
-        await (await playerOf(ctx)).request;
+        showPose(desk);
+        await desk.ctx.hands?.goOn();
       }
       const {story} = this;
       const event = await prepare();
-      if (!event || story !== this.story) return; // something else was done meanwhile
+      if (!event || story !== this.story) return; // another device has done something meanwhile
       await desk.line.say(...event);
       isAsked = true;
-    };
-    this.isAsking = true;
-    await desk.reportErrors(send()).finally(() => (this.isAsking = false));
-    desk.draw();
+    });
     return isAsked;
   }
 
