@@ -73,6 +73,7 @@ export class Narrator {
     if (isWaiting && last.parts.length) return last;
     const told = story?.events ? undefined : (this.question(remarks) ?? this.sentence(remarks, last));
     if (told) remarks.giveWay();
+    else if (story?.policy?.mayRemark() === false) return SILENCE;
     return told ?? (isWaiting ? (remarks.speakPrelude() ?? last) : remarks.speak());
   }
 

@@ -30,7 +30,7 @@ import {revealWarning, truthForm} from './reveal.js';
 import {Predicting} from './predicting.js';
 import {preview} from './preview.js';
 import {Rest} from './rest.js';
-import {RoomStories} from './room-stories.js';
+import {startStories} from './room-stories.js';
 import {Roster} from './roster.js';
 import {Speech} from './speech.js';
 import {PressQueue} from './press-queue.js';
@@ -58,7 +58,6 @@ export class LeadView {
     this.mainButton = new MainButton(this);
     this.remote = new DeskClicker(desk);
     /** One for each room. @type {Predicting|null} */ this.predicting = null;
-    /** One for each room. @type {RoomStories|null} */ this.stories = null;
     /** Once a lecture has ended. @type {Rest|null} */ this.rest = null;
     this.isBusy = false;
     this.kind = 'choices';
@@ -97,7 +96,7 @@ export class LeadView {
     const {ctx} = desk;
     inBrowser.write(`quorumscope.class.${ctx.store.room.id}`, desk.id); // the room's own page leads back here
     this.predicting = new Predicting(desk);
-    this.stories = new RoomStories(desk);
+    startStories(desk);
     connectTabs(this);
     if (desk.hasParts) ctx.i18n.more('detour').catch(() => {}); // offline: the desk does without that line
     ctx.playhead.addView({

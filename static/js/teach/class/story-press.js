@@ -4,7 +4,7 @@
 import {NEXT_TURN} from '../../core/double-tap.js';
 import {answerIn, movementMs} from '../../figure/story/motion.js';
 import {NEXT, offerOf} from '../../figure/story/offer.js';
-import {awaitsMarks, reachPose} from './experiment.js';
+import {awaitsMarks, showPose} from './experiment.js';
 import {EXPIRY_MS} from './press-queue.js';
 
 /** @import {LeadView} from './lead.js' */
@@ -31,24 +31,20 @@ function isCovered({desk, predicting}) {
   return Boolean(isOwnPoll || isPredicting || isExplained || lead.lecture?.hasWithdrawn);
 }
 
-/** Whether a detour, the live cluster or their story has yet to appear, or a lead-up's picture. The server's Next would leave
- * them unseen. @param {LeadView} view */
-function isOpening({desk, stories}) {
+/** Whether the room has yet to show a detour, the live cluster, a lead-up or its marks. The server's Next would leave them unseen.
+ * @param {LeadView} view */
+function isOpening({desk}) {
   const {model, stage} = desk;
   const {isLive, detour, question} = model.everybody;
-  if ((isLive || detour) && !question && (!stage || stories?.isPending)) return true;
-  return Boolean(stage && (awaitsMarks(desk) || (model.clip && model.screen.kind === 'lead-up' && stage.player.due)));
+  if (!stage) return (isLive || Boolean(detour)) && !question;
+  return awaitsMarks(desk) || Boolean(model.clip && model.screen.kind === 'lead-up' && stage.player.due);
 }
 
 /** Whether the room or the class has yet to answer. @param {LeadView} view */
 function isWaiting({desk, predicting}) {
   if (!desk.stage || !predicting) return false;
-  const {activity, roomPlayer} = desk.ctx.playhead;
-  const lacksStory = roomPlayer ? activity.name === 'offline' : desk.ctx.store.transport.story?.holds;
-  const isAsking = predicting.isAsking || predicting.marksHaveQuestion === undefined;
-  return Boolean(
-    activity.isWaiting || lacksStory || isAsking || predicting.endings.isRepeating || desk.model.awaitsDetour,
-  );
+  const {name} = desk.ctx.playhead.activity;
+  return name === 'waiting' || name === 'offline' || predicting.marksHaveQuestion === undefined;
 }
 
 /** The player whose sentences the presses step through, if any. @param {LeadView} view */
@@ -127,7 +123,10 @@ export function inStory(view, way) {
   /** @type {Record<string, () => unknown>} */
   const forward = {
     'story.go': () => (isNearAnswer(view) ? showAnswer(ctx.playhead.roomPlayer) : step(1)),
-    'time.go': () => reachPose(desk).then(() => ctx.actions.run('time.go')),
+    'time.go': () => {
+      showPose(desk);
+      return ctx.actions.run('time.go');
+    },
     'class.predict.ask': () => predicting.ask().then(() => false), // no waiting press may skip the vote
     'class.predict.show': () => predicting.demonstrate(predicting.demonstration),
     'hands.other-ending': () => predicting.endings.showOther(),
