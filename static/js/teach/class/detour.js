@@ -27,7 +27,8 @@ export function followCommands(desk) {
 
 /** A detour's story is announced, though an earlier detour may have begun with the same sentence. @param {Desk} desk */
 export function announceStoriesAnew({ctx, model}) {
-  const draw = () => model.clip && ctx.narrator?.speechOf(ctx.lens.service).kind !== 'beat' && ctx.commentary?.beats.clear();
+  const draw = () =>
+    model.clip && ctx.narrator?.speechOf(ctx.lens.service).kind !== 'beat' && ctx.commentary?.beats.clear();
   ctx.playhead.addView({draw});
 }
 

@@ -1,5 +1,6 @@
 /** All that a class adds to one room. It ends with the room's `signal`, when the class goes to another. */
 
+import {isChangedClaim, isClaim} from '../../core/claims.js';
 import {isShortcut, keyOf} from '../../core/keys.js';
 import {unconcluded, uncounted} from '../../figure/unconcluded.js';
 import {offerOnlyMoves} from '../../learn/lesson/narrowed.js';
@@ -103,9 +104,14 @@ export class ClassStage {
   /** Whether the screen brings its own sentences. They need both sockets, and a remark must not fill the time in between. */
   get ownsCaption() {
     const {everybody, screen} = this.desk.model;
-    if (everybody.ended || everybody.isLive || everybody.plays || this.desk.showsOwnCluster) return false;
-    if (screen.experiment) return this.isPosing && (this.ctx.playhead.following || this.player.isUndisturbed);
-    return !everybody.detour && (Boolean(this.lessonView?.step) || (screen.kind === 'lobby' && Boolean(everybody.plan)));
+    const {store, playhead} = this.ctx;
+    if (everybody.ended || everybody.plays || this.desk.showsOwnCluster) return false;
+    if (everybody.isLive)
+      return isClaim(store) && !isChangedClaim(store) && playhead.following && !playhead.player?.beat;
+    if (screen.experiment) return this.isPosing && (playhead.following || this.player.isUndisturbed);
+    return (
+      !everybody.detour && (Boolean(this.lessonView?.step) || (screen.kind === 'lobby' && Boolean(everybody.plan)))
+    );
   }
 
   get isStoryRunning() {

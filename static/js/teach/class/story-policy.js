@@ -11,7 +11,8 @@ export const classPolicy = ({store, story}, role, desk, isPlanned = false) => ({
   waitsAtEnd: () => (desk?.hasDetours ?? isPlanned) && !store.isPrivate && story?.pace === 'wait',
   mayGoOn: () => !story?.awaitsAnswers,
   mayLead: mayDrive =>
-    store.isPrivate || (role === 'lead' ? mayDrive || Boolean(store.people.inClass) : mayDrive && desk?.model.everybody.lead === false),
+    store.isPrivate ||
+    (role === 'lead' ? mayDrive || Boolean(store.people.inClass) : mayDrive && desk?.model.everybody.lead === false),
   mayRemark: () => (desk ? !desk.stage?.ownsCaption : !isPlanned),
   expectsPauses: () => Boolean(store.people.inClass),
 });
