@@ -11,8 +11,7 @@ import {SILENCE} from './speech.js';
 
 /** @import {Changed, Ctx, Shown} from '../../types.js' */
 /** @import {Speech} from './speech.js' */
-/** What is said under one stage, and the picture that the stage had when it began.
- * @typedef {{speech: Speech, remarks: RemarkPlayer, picture: unknown}} Stage */
+/** What is said under one stage. @typedef {{speech: Speech, remarks: RemarkPlayer}} Stage */
 
 /** A story has the caption, but no words for this picture. @type {Speech} */
 const WORDLESS = {kind: 'beat', parts: [], source: ''};
@@ -22,6 +21,8 @@ export class Narrator {
   constructor(ctx) {
     this.ctx = ctx;
     /** By service. @type {Map<string, Stage>} */ this.stages = new Map();
+    /** The picture that they are for. */
+    this.picture = '';
     /** Makes the trail under a caption. @type {((root: HTMLElement, ctx: Ctx) => {draw: () => boolean})|null} */
     this.trail = null;
     /** Words the marks that stand, if there are any.
@@ -35,17 +36,21 @@ export class Narrator {
 
   /** @param {Shown} shown @param {Changed} changed @returns {boolean} whether any words have changed */
   tick(shown, changed) {
-    const {ctx, stages, isScripted} = this;
-    const {names = [ctx.lens.service], picture} = ctx.showing ?? {};
+    const {ctx, stages} = this;
+    const {names = [ctx.lens.service], picture = ''} = ctx.showing ?? {};
     const before = [...stages.keys()];
-    for (const [service, stage] of stages)
-      if (!names.includes(service) || stage.picture !== picture) stages.delete(service);
-    const {view} = shown;
-    if (!view) return false;
+    for (const service of before) if (!names.includes(service) || picture !== this.picture) stages.delete(service);
+    this.picture = picture;
+    if (!shown.view) return false;
     let isNew = this.script?.tick(shown) ?? false;
     for (const service of names) {
-      const stage = stages.get(service) ?? this.open(service, {...shown, view}, before);
-      stage.remarks.follow({...shown, view}, changed, isScripted);
+      const hasTurned = before.length > 0 && !before.includes(service);
+      const stage = stages.get(service) ?? {
+        speech: SILENCE,
+        remarks: new RemarkPlayer(contextOf(ctx, service), hasTurned),
+      };
+      stages.set(service, stage);
+      stage.remarks.follow(shown, changed, this.isScripted);
       const speech = this.choose(stage);
       if (JSON.stringify(speech) === JSON.stringify(stage.speech)) continue;
       stage.speech = speech;
@@ -54,27 +59,15 @@ export class Narrator {
     return isNew;
   }
 
-  /** @param {string} service @param {Shown & {view: import('../../types.js').View}} shown
-   * @param {string[]} before the services that were on stage until now */
-  open(service, shown, before) {
-    const {ctx, isScripted} = this;
-    const hasTurned = before.length > 0 && !before.includes(service);
-    const moment = {...shown, branch: ctx.store.branch, since: shown.seq, isScripted, isStepping: false, hasTurned};
-    const remarks = new RemarkPlayer(contextOf(ctx, service), moment);
-    const stage = {speech: SILENCE, remarks, picture: ctx.showing?.picture};
-    this.stages.set(service, stage);
-    return stage;
-  }
-
   /** Decides the caption. @param {Stage} stage @returns {Speech} */
   choose({speech: last, remarks}) {
     const {playhead, story} = this.ctx;
     const {isWaiting} = playhead.activity;
     if (isWaiting && last.parts.length) return last;
     const told = story?.events ? undefined : (this.question(remarks) ?? this.sentence(remarks, last));
-    if (told) remarks.giveWay();
-    else if (story?.policy?.mayRemark() === false) return SILENCE;
-    return told ?? (isWaiting ? (remarks.speakPrelude() ?? last) : remarks.speak());
+    if (!told && !isWaiting && story?.policy?.mayRemark() !== false) return remarks.speak();
+    remarks.giveWay();
+    return told ?? SILENCE;
   }
 
   /** What the marks ask. @param {RemarkPlayer} remarks @returns {Speech|undefined} */

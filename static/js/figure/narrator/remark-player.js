@@ -6,7 +6,7 @@
 import {readingTime} from '../../core/reading.js';
 import {WORTH_TELLING, weightOf} from '../stage/weight.js';
 import {Player} from '../story/player.js';
-import {LOOK_BACK_EVENTS, prelude} from './events.js';
+import {LOOK_BACK_EVENTS} from './events.js';
 import {SHARED_FAULTS, remarksAt} from './remarks.js';
 import {SILENCE, textOf} from './speech.js';
 
@@ -20,12 +20,11 @@ export class RemarkPlayer extends Player {
   began = 0;
   /** The keys of the remarks that have been read. @type {Set<string>} */ read = new Set();
 
-  /** @param {Ctx} ctx of that stage @param {Moment} moment the first one */
-  constructor(ctx, moment) {
+  /** @param {Ctx} ctx of that stage @param {boolean} hasTurned whether another protocol was on stage before */
+  constructor(ctx, hasTurned) {
     super({now: ctx.playhead.wall, reading: () => ({appearsMs: 0, readMs: readingTime(textOf(this.speech.parts))})});
     this.ctx = ctx;
-    this.moment = moment;
-    if (moment.isScripted && moment.seq) ctx.store.ensure(moment.seq); // its latest sentence may lie before the page's first event
+    this.moment = /** @type {Moment} */ ({seq: 0, hasTurned});
   }
 
   /** Whether the remark on screen is being read for the first time. */
@@ -34,8 +33,7 @@ export class RemarkPlayer extends Player {
     return Boolean(remark && this.isRunning && !remark.isPrelude && !this.read.has(remark.key));
   }
 
-  /** Takes note of a frame, whatever its caption is. @param {Shown & {view: View}} shown @param {Changed} changed
-   * @param {boolean} isScripted */
+  /** Takes note of a frame, whatever its caption is. @param {Shown} shown @param {Changed} changed @param {boolean} isScripted */
   follow(shown, changed, isScripted) {
     if (this.isRunning && changed.hand) this.send({type: 'end'});
     else if (this.isRunning) this.tick();
@@ -50,9 +48,9 @@ export class RemarkPlayer extends Player {
     const wasStepping = before.isStepping && !isElsewhere && !changed.scrubbed;
     const isStepping = !playing && (wasStepping || hasStepped || playhead.pin !== null);
     const hasJumped = isOnNewBranch || changed.scrubbed || seq < before.seq || seq - before.seq > LOOK_BACK_EVENTS;
-    if (hasJumped && isScripted && seq) store.ensure(seq);
+    if (hasJumped && isScripted && seq) store.ensure(seq); // its latest sentence may lie before the page's first event
     const past = hasJumped ? {since: seq, told: undefined} : {};
-    this.moment = {...before, ...shown, ...past, branch: store.branch, isScripted, isStepping};
+    this.moment = /** @type {Moment} */ ({...before, ...shown, ...past, branch: store.branch, isScripted, isStepping});
   }
 
   /** While time stands, news stays. @param {Remark} remark @param {number} seq the last event that is no news any more */
@@ -67,20 +65,9 @@ export class RemarkPlayer extends Player {
 
   /** The words of the remark whose turn it is. */
   speak() {
-    const all = remarksAt(this.ctx, this.moment);
-    const isUnread = this.isRunning && this.moment.playing;
-    return this.show((isUnread && all.find(({topic}) => topic === this.remark?.topic)) || all[0]);
-  }
-
-  /** The words that may come before a story's, if there are any. */
-  speakPrelude() {
-    const remark = prelude(this.ctx, this.moment);
-    return remark && this.show(remark);
-  }
-
-  /** @param {Remark} remark */
-  show(remark) {
     const {moment} = this;
+    const all = remarksAt(this.ctx, moment);
+    const remark = (this.isRunning && moment.playing && all.find(({topic}) => topic === this.remark?.topic)) || all[0];
     if (remark.topic !== this.remark?.topic) {
       this.began = moment.seq;
       this.send({type: 'load', beats: [{start: moment.time, segments: []}]});
