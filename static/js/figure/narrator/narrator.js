@@ -65,7 +65,8 @@ export class Narrator {
     const {isWaiting} = playhead.activity;
     if (isWaiting && last.parts.length) return last;
     const told = story?.events ? undefined : (this.question(remarks) ?? this.sentence(remarks, last));
-    if (!told && !isWaiting && story?.policy?.mayRemark() !== false) return remarks.speak();
+    if (!told && isWaiting) return SILENCE;
+    if (!told && story?.policy?.mayRemark() !== false) return remarks.speak();
     remarks.giveWay();
     return told ?? SILENCE;
   }
