@@ -2,9 +2,14 @@
 
 from __future__ import annotations
 
+from app.sim.errors import sentence
 from tests.transcripts.tabs import Seen, Tab
 
 INDENT = "    "
+ABOUT_THE_LINE = [
+    sentence(key, {}) for key in ("stage.awaits.server", "stage.awaits.connection", "class.offline")
+]
+"""These notices may come with a delay, and are left out."""
 
 
 def controls_of(seen: Seen) -> str:
@@ -47,7 +52,12 @@ class Column:
         self._repeats = set(self._had)
 
     def look(self, now: float) -> None:
-        tab, seen = self.tab, self.tab.seen
+        sights, self.tab.sights = self.tab.sights, []
+        for seen in sights:
+            self._note(seen, now)
+
+    def _note(self, seen: Seen, now: float) -> None:
+        tab = self.tab
         if tab.loads != self._loads:
             self._loads, self._is_loading = tab.loads, True
         if self._is_loading and seen.sentence:
@@ -58,21 +68,23 @@ class Column:
         if not self._is_loading or not self.sentence:
             self._note_controls(controls_of(seen))
         for notice in seen.notices:
-            if notice not in self._notices:
+            if notice not in (*self._notices, *ABOUT_THE_LINE):
                 self.write(f"! {notice}")
         self._notices = seen.notices
-        while tab.errors:
-            self.write(f"error: {tab.errors.pop(0).splitlines()[0]}")
+        for error in tab.errors:
+            if f"{INDENT}? {error}" not in self.lines:
+                self.write(f"? {error}")
+        tab.errors.clear()
         if before != (len(self.lines), self._controls):
             self.changed_at = now
 
-    def _note_sentence(self, sentence: str, position: str) -> None:
-        if sentence == self.sentence:
+    def _note_sentence(self, words: str, position: str) -> None:
+        if words == self.sentence:
             return
-        self.sentence = sentence
-        self.sentences += bool(sentence)
+        self.sentence = words
+        self.sentences += bool(words)
         self._open_line, self._controls, self._had, self._repeats = len(self.lines), "", set(), set()
-        self.write(f"{position} {sentence}".strip() if sentence else "(nothing)")
+        self.write(f"{position} {words}".strip() if words else "(nothing)")
 
     def _note_controls(self, controls: str) -> None:
         if controls in ("", self._controls) or controls in self._repeats:

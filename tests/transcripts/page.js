@@ -37,7 +37,8 @@ function file(address) {
 async function settle() {
   await new Promise(setImmediate);
   while (wanted.length) {
-    for (const [address, text] of Object.entries(await answer({wanted: wanted.splice(0)}))) files.get(address).resolve(text);
+    for (const [address, text] of Object.entries(await answer({wanted: wanted.splice(0)})))
+      files.get(address).resolve(text);
     await new Promise(setImmediate);
   }
 }
@@ -63,7 +64,8 @@ class Modules {
   async import(url) {
     if (!this.known.has(url)) await this.window.nextFrame();
     const module = await this.compile(url);
-    const link = () => module.status === 'unlinked' && module.link((name, from) => this.compile(new URL(name, from.identifier).href));
+    const link = () =>
+      module.status === 'unlinked' && module.link((name, from) => this.compile(new URL(name, from.identifier).href));
     await (this.linked = this.linked.then(link));
     await module.evaluate();
     return module;
@@ -82,6 +84,9 @@ function storage() {
     },
   };
 }
+
+/** A file from the cache and a timer without delay take a drawing, but no time. One frame has at most so many. */
+const MOST_DRAWINGS = 12;
 
 class Tab {
   /** @param {number[]} size of its window */
@@ -114,12 +119,25 @@ class Tab {
       await settle();
     }
     this.now += ms;
-    attempt(() => around.clock.tick(ms));
-    const seen = look();
-    await settle();
+    const seen = [await this.draw(ms)];
+    while (this.window.hasWorkDue && seen.length < MOST_DRAWINGS) seen.push(await this.draw(0));
     const {goesTo} = this;
     this.goesTo = '';
-    return {seen, url: location.href, is_pressed: isPressed, goes_to: goesTo, sent: around.sent.splice(0), errors: errors.splice(0)};
+    return {
+      seen,
+      url: location.href,
+      is_pressed: isPressed,
+      goes_to: goesTo,
+      sent: around.sent.splice(0),
+      errors: errors.splice(0),
+    };
+  }
+
+  async draw(ms) {
+    attempt(() => this.window.around.clock.tick(ms));
+    const seen = look();
+    await settle();
+    return seen;
   }
 }
 
@@ -134,7 +152,7 @@ function attempt(work) {
 const QUESTIONS = {offers, html: () => document.body.outerHTML};
 
 /** @type {Tab} */ let tab;
-for (let frame = await answer(); ; ) {
+for (let frame = await answer(); ;) {
   if (frame.size) tab = new Tab(frame.size);
   frame = await answer(frame.ask ? QUESTIONS[frame.ask]() : await tab.frame(frame));
 }

@@ -2,11 +2,19 @@
 
 import {isShown} from './window.js';
 
-const CAPTION = '.caption-words, .k-caption';
-const FORWARD = '.forward-button, .k-next .primary';
+const CAPTION = '.caption-words, .l-caption';
+const FORWARD = '.k-next .primary, .forward-button';
 const TRAIL = '.trail-marks';
 const MARKS = '.plan-label, .message-target[aria-pressed=true], .timer-target[aria-pressed=true]';
-const NOTICES = '.notice.shown, .page-notice, .k-trouble';
+const NOTICES = '.notice.shown, .page-notice, .k-line';
+/** What the style sheets hide of these. */
+const UNSEEN = [
+  '.lesson-page .caption',
+  ':is(.taught, .narrated, .scripted-run, .detour-opens, .unconcluded:not(.predicting)) .stage-box > .caption',
+  '.no-cluster .stage-area',
+  '.student-page:not(.exploring) .forward-button',
+  '.projector-page .forward-button',
+].join();
 const BUTTONS = 'button, summary, a[href], [role=menuitem]';
 
 const shown = selector => [...document.querySelectorAll(selector)].filter(isShown);
@@ -24,7 +32,8 @@ function shownNow() {
       visit(el);
     }
   })(document.body);
-  const matching = selector => byClass.get(/.*\.([\w-]+)/.exec(selector)[1])?.filter(el => el.matches(selector)) ?? [];
+  const matching = selector =>
+    byClass.get(/.*\.([\w-]+)/.exec(selector)[1])?.filter(el => el.matches(selector) && !el.closest(UNSEEN)) ?? [];
   return selectors => [...new Set(selectors.split(', ').flatMap(matching))];
 }
 
@@ -35,15 +44,15 @@ function positionOf(trail) {
 }
 
 export function look() {
-  const {waiting, cutOff} = document.documentElement.dataset;
   const find = shownNow();
   const [forward] = find(FORWARD);
+  const comparison = find('.comparison'); // on a phone, it covers both captions
   return {
-    sentence: find(CAPTION).map(textOf).filter(Boolean).join(' | '),
+    sentence: (comparison.length ? comparison : find(CAPTION)).map(textOf).filter(Boolean).join(' | '),
     position: positionOf(find(TRAIL)[0]),
     button: forward ? textOf(forward) : '',
     marks: find(MARKS).map(labelOf).filter(Boolean),
-    notices: find(NOTICES).map(textOf).filter(it => it && it !== waiting && it !== cutOff), // these two are about the delay
+    notices: find(NOTICES).map(textOf).filter(Boolean),
   };
 }
 
@@ -75,7 +84,9 @@ function click(el, [clientX, clientY] = [0, 0]) {
 function centreOf(disc) {
   const centre = ['cx', 'cy'].map(name => Number(disc.getAttribute(name)));
   for (let el = disc; !el.matches('svg'); el = el.parentElement) {
-    const moved = /translate[(:]\s*([-\d.]+)(?:px)?[ ,]+([-\d.]+)/.exec(`${el.getAttribute('transform')} ${el.getAttribute('style')}`);
+    const moved = /translate[(:]\s*([-\d.]+)(?:px)?[ ,]+([-\d.]+)/.exec(
+      `${el.getAttribute('transform')} ${el.getAttribute('style')}`,
+    );
     for (const axis of moved ? [0, 1] : []) centre[axis] += Number(moved[axis + 1]);
   }
   return centre;
@@ -91,15 +102,22 @@ const KEYS = {Space: ' ', Left: 'ArrowLeft', Right: 'ArrowRight'};
 function type(name) {
   const ctrlKey = name.startsWith('Ctrl+');
   const bare = name.replace('Ctrl+', '');
-  const how = {key: KEYS[bare] ?? (bare.length === 1 ? bare.toLowerCase() : bare), ctrlKey, bubbles: true, cancelable: true};
+  const how = {
+    key: KEYS[bare] ?? (bare.length === 1 ? bare.toLowerCase() : bare),
+    ctrlKey,
+    bubbles: true,
+    cancelable: true,
+  };
   const target = document.activeElement ?? document.body;
-  const isLeftToBrowser = ['keydown', 'keyup'].map(kind => target.dispatchEvent(new KeyboardEvent(kind, how))).every(Boolean);
+  const isLeftToBrowser = ['keydown', 'keyup']
+    .map(kind => target.dispatchEvent(new KeyboardEvent(kind, how)))
+    .every(Boolean);
   if (isLeftToBrowser && [' ', 'Enter'].includes(how.key) && target.matches(BUTTONS)) target.click();
   return true;
 }
 
 const PRESSES = {
-  forward: () => click(shown(FORWARD)[0]),
+  forward: () => click(shownNow()(FORWARD)[0]),
   press: words => click(buttonCalled(words)),
   click: clickServer,
   key: type,
@@ -108,10 +126,14 @@ const PRESSES = {
 /** @param {keyof PRESSES} verb @param {string} what @returns {boolean} false if the page has no such thing */
 export const press = (verb, what) => PRESSES[verb](what);
 
-/** @returns {string[]} the presses that concern the story and the cluster, and that the page offers now */
+/** The presses that concern the story and the cluster, and that the page offers now. */
 export function offers() {
   const isOffered = el => el.matches('button') && el.getAttribute('aria-disabled') !== 'true' && !el.matches(FORWARD);
-  const own = buttons().filter(el => isOffered(el) && el.closest('.controls, .targets, .undo, [data-action="branch.startOver"]'));
-  const servers = shown('.node[data-node]').map(el => el.dataset.node);
-  return [...new Set([...own.map(el => `press ${labelOf(el)}`), ...servers.map(name => `click ${name}`)])];
+  const own = buttons().filter(
+    el => isOffered(el) && el.closest('.controls, .targets, .undo, [data-action="branch.startOver"]'),
+  );
+  return {
+    buttons: own.map(el => `press ${labelOf(el)}`),
+    servers: shown('.node[data-node]').map(el => `click ${el.dataset.node}`),
+  };
 }

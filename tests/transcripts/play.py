@@ -13,11 +13,11 @@ from tests.transcripts.browsers import Browsers
 from tests.transcripts.column import Column
 from tests.transcripts.script import Press, Script
 from tests.transcripts.server import serving
-from tests.transcripts.tabs import LAPTOP, PHONE, World
-from tests.visitors.visitors import FRAME
+from tests.transcripts.tabs import FRAME, LAPTOP, PHONE, World
 
 FILES = {path.stem: path for path in sorted(Path(__file__).with_name("testdata").glob("*.txt"))}
-NEXT = sentence("story.next", {})
+NEXT = {sentence(key, {}) for key in ("story.next", "story.go")}
+"""The labels of the forward button during a story, in a room and on the desk."""
 READING_SECONDS = 12
 """No sentence of a story takes that long to read."""
 STILL_SECONDS = 5
@@ -53,7 +53,7 @@ class Person:
         self.column = Column(self.tab)
         self.column.lines += [*script.comments, script.opening[0]]
         self.columns = [self.column]
-        self._pressed_at = 0.0
+        self.pressed_at = 0.0
         if script.opening["verb"] == "class":
             self._open_class(json.loads(script.opening["what"]), script.followers)
         else:
@@ -91,7 +91,7 @@ class Person:
         if press.at == "once":
             return True
         if not press.at:
-            self._wait(press.seconds - (self.now - self._pressed_at))
+            self._wait(press.seconds - (self.now - self.pressed_at))
         has_come = self._watch(lambda: self._is_at(press.at))
         if self._way.reloads and may_reload:
             self._reload()
@@ -105,7 +105,7 @@ class Person:
         self.column.write_input(press.line)
         if not is_there:
             self.column.write("? The page has no such thing.")
-        self._pressed_at = self.now
+        self.pressed_at = self.now
         self._step(is_heard=False)
 
     def watch_to_the_end(self) -> None:
@@ -123,7 +123,7 @@ class Person:
         self.column.lines.append(press.line)
         each = replace(press, line="", at="1")
         for number in range(MOST_SENTENCES):
-            if not self.wait_for(each, may_reload=number == 0) or self.tab.seen.button != NEXT:
+            if not self.wait_for(each, may_reload=number == 0) or self.tab.seen.button not in NEXT:
                 break
             self.press(each)
 
@@ -136,14 +136,14 @@ class Person:
         if not column.shows_sentence or not column.sentences:
             return False
         if at == "end":
-            return self.tab.seen.button not in ("", NEXT)
+            return self.tab.seen.button not in ("", *NEXT)
         return column.sentences >= int(at) if at.isdigit() else at.strip('"') in column.sentence
 
     def _reload(self) -> None:
         had_sentence = self.column.shows_sentence
         self.column.note_reload()
         self.tab.reload()
-        self._pressed_at = self.now
+        self.pressed_at = self.now
         self._step()
         self._watch(lambda: self.column.shows_sentence or not had_sentence)
 
@@ -158,8 +158,8 @@ class Person:
         """Watch until that is so, or until the pages show no more. Return whether it is so."""
         began = self.now
         while not is_there():
-            changed_at = max(self._pressed_at, *(column.changed_at for column in self.columns))
-            seconds = READING_SECONDS if self.tab.seen.button == NEXT else STILL_SECONDS
+            changed_at = max(self.pressed_at, *(column.changed_at for column in self.columns))
+            seconds = READING_SECONDS if self.tab.seen.button in NEXT else STILL_SECONDS
             if self._has_passed(seconds, changed_at) or self._has_passed(LONGEST_SECONDS, began):
                 return False
             self._step()

@@ -24,6 +24,8 @@ from tests.visitors.network import Link
 
 EPOCH = 1_800_000_000
 """The date of every transcript, in seconds. window.js has the same."""
+INSTANT = 1e-6
+"""A sleep of this length lets all tasks run until they wait."""
 ON_SIMULATED_TIME = ("app.rooms.", "app.server.", "app.teach.", "app.keep_running")
 
 
@@ -86,8 +88,9 @@ class Server:
         self.run(self._life.aclose())
 
     def advance(self, seconds: float) -> None:
-        self.now = round(self.now + seconds, 3)
-        self.run(asyncio.sleep(self.now - self.loop.time()))
+        """What it sends meanwhile is on its way from the beginning of that time."""
+        self.run(asyncio.sleep(max(self.now + seconds - self.loop.time(), INSTANT)))
+        self.now += seconds
 
     def file(self, address: str) -> str:
         answer = self.run(ask(self.app, "GET", address))

@@ -10,8 +10,12 @@ from urllib.parse import urljoin, urlsplit
 from tests.transcripts.browsers import Browsers
 from tests.transcripts.server import AppLink, Server
 from tests.visitors.network import Packet
-from tests.visitors.visitors import FRAME, Browser
+from tests.visitors.visitors import Browser
 
+FRAME = 0.25
+"""Seconds. It is the longest frame that a page plays in full."""
+
+RESTART_SECONDS = 3
 LAPTOP, PHONE = (1366, 640), (390, 664)
 PAGE = -1
 """The id of a tab's request for its next page. Those of the page's own requests are positive."""
@@ -34,6 +38,8 @@ class Tab:
         self.seen, self.url = Seen(), ""
         self.loads = 0
         """How many pages it has loaded."""
+        self.sights: list[Seen] = []
+        """What the present page has shown, and nobody has written down yet."""
         self.errors: list[str] = []
         self.inbox: list[Packet] = []
         self._size, self._coming = size, ""
@@ -74,6 +80,7 @@ class Tab:
             self.link.unload()
 
     def _load(self, url: str, html: str) -> None:
+        self.sights.clear()
         self._draw(load={"url": url, "html": html}, size=None if self.loads else self._size)
         self.loads += 1
 
@@ -83,8 +90,9 @@ class Tab:
             drawn = self.browser.draw(**{it: self.link.server.file(it) for it in drawn["wanted"]})
         for id, what, *text in drawn["sent"]:
             self.link.send((id, what, text[0] if text else None))
-        self.seen, self.url = Seen(**drawn["seen"]), drawn["url"]
-        self.errors += drawn["errors"]
+        self.sights += [Seen(**it) for it in drawn["seen"]]
+        self.seen, self.url = self.sights[-1], drawn["url"]
+        self.errors += [it.splitlines()[0] for it in drawn["errors"]]
         if drawn["goes_to"]:
             self.go(drawn["goes_to"])
         return drawn
@@ -109,13 +117,17 @@ class World:
             tab.link.lose(0)
         self.server.stop()
         self.server.start()
+        self.server.down_until = self.server.now + RESTART_SECONDS
 
     def step(self, is_heard: bool = True) -> None:
-        """Play one frame. Packets also arrive in its middle, so that a delay of 250 ms is exact. Unless
-        `is_heard`, the pages get them only in the next frame."""
-        for seconds in (0, FRAME / 2, FRAME / 2):
-            self.server.advance(seconds)
-            for tab in self.tabs:
-                tab.inbox += tab.link.exchange()
+        """Play one frame. Unless `is_heard`, the pages get their packets only in the next one."""
+        self._exchange()
+        self.server.advance(FRAME)
+        self._exchange()
         for tab in self.tabs:
             tab.frame(is_heard)
+
+    def _exchange(self) -> None:
+        for tab in self.tabs:
+            tab.inbox += tab.link.exchange()
+        self.server.advance(0)  # it answers what has just arrived

@@ -2,10 +2,9 @@
 
 import pytest
 
-from tests.transcripts.expected_failures import DIFFERING
+from tests.transcripts.expected_failures import DIFFERING, DIFFERS
 from tests.transcripts.play import FILES, WAYS, difference, play
 
-DIFFERS = pytest.mark.xfail(reason="the page races its room", raises=AssertionError)
 RUNS = [
     pytest.param(name, way, marks=[DIFFERS] if way in DIFFERING.get(name, "").split() else [])
     for name in FILES
@@ -19,3 +18,7 @@ def test_a_transcript_is_as_its_file_says(browsers, name, way):
     changes = difference(expected, play(expected, WAYS[way], browsers), way)
     if changes:
         raise AssertionError(changes)
+
+
+def test_no_file_records_an_error_or_a_failed_press():
+    assert [name for name, path in FILES.items() if "\n    ? " in path.read_text(encoding="utf-8")] == []

@@ -2,7 +2,7 @@
  * out, and no style sheet applies, so every element is as large as the window. */
 
 import {deflateRawSync, deflateSync, gunzipSync, gzipSync, inflateRawSync, inflateSync} from 'node:zlib';
-import {Element, GlobalWindow, HTMLElement} from 'happy-dom';
+import {Element, GlobalWindow, HTMLCanvasElement, HTMLElement, OffscreenCanvas} from 'happy-dom';
 import {Surroundings} from '../visitors/surroundings.js';
 
 export const ORIGIN = 'http://localhost';
@@ -12,7 +12,17 @@ const EPOCH_MS = 1_800_000_000_000;
 const FILES = /^\/(static|i18n)\//;
 /** Node's own stay. */
 const KEPT = new Set([...Object.getOwnPropertyNames(globalThis), 'window', 'self', 'top', 'parent']);
-for (const name of ['Event', 'CustomEvent', 'EventTarget', 'AbortController', 'AbortSignal', 'FormData', 'document', 'navigator', 'innerHeight'])
+for (const name of [
+  'Event',
+  'CustomEvent',
+  'EventTarget',
+  'AbortController',
+  'AbortSignal',
+  'FormData',
+  'document',
+  'navigator',
+  'innerHeight',
+])
   KEPT.delete(name);
 
 const define = (target, values) => {
@@ -34,7 +44,12 @@ export class PageWindow {
     this.tab = tab;
     const [width, height] = tab.size;
     const settings = {disableJavaScriptFileLoading: true, disableCSSFileLoading: true, disableErrorCapturing: true};
-    const inner = (this.inner = new GlobalWindow({url, width, height, settings: {...settings, handleDisabledFileLoadingAsSuccess: true}}));
+    const inner = (this.inner = new GlobalWindow({
+      url,
+      width,
+      height,
+      settings: {...settings, handleDisabledFileLoadingAsSuccess: true},
+    }));
     delete globalThis.quorumscopeModules; // the bundles' registry
     for (const name of namesOf(inner)) define(globalThis, {[name]: inner[name]});
     define(document, {visibilityState: 'visible', hidden: false});
@@ -59,8 +74,18 @@ export class PageWindow {
       matchMedia: inner.matchMedia.bind(inner),
       fetch: (address, init) => this.fetch(address, init),
     });
-    define(document, {timeline: {currentTime: 0}, fonts: {ready: Promise.resolve(), load: async () => [], addEventListener() {}}, getAnimations: () => []});
+    define(document, {
+      timeline: {currentTime: 0},
+      fonts: {ready: Promise.resolve(), load: async () => [], addEventListener() {}},
+      getAnimations: () => [],
+    });
+    define(document, {querySelector: remembering(document.querySelector.bind(document))});
     document.write(html);
+  }
+
+  get hasWorkDue() {
+    const {waiting, now} = this.around.clock;
+    return waiting.some(({at}) => at <= now);
   }
 
   nextFrame() {
@@ -84,8 +109,25 @@ export class PageWindow {
 /** @returns {string[]} the globals that a page gets from this window */
 function namesOf(inner) {
   const names = new Set(Object.getOwnPropertyNames(inner));
-  for (const name of ['innerWidth', 'innerHeight', 'devicePixelRatio', 'scrollX', 'scrollY', 'navigator', 'screen', 'CSS']) names.add(name);
+  for (const name of [
+    'innerWidth',
+    'innerHeight',
+    'devicePixelRatio',
+    'scrollX',
+    'scrollY',
+    'navigator',
+    'screen',
+    'CSS',
+  ])
+    names.add(name);
   return [...names].filter(name => !KEPT.has(name));
+}
+
+/** Pages look for the same element in every frame, and happy-dom would search the whole document each time. */
+function remembering(find) {
+  const found = new Map();
+  const holds = (el, selector) => el?.isConnected && el.matches(selector);
+  return selector => (holds(found.get(selector), selector) ? found : found.set(selector, find(selector))).get(selector);
 }
 
 function timersOf(clock) {
@@ -111,7 +153,13 @@ function placeOf(start, go) {
     if (to.hash && to.href.split('#')[0] === url.href.split('#')[0]) url.hash = to.hash;
     else go(to.href);
   };
-  const methods = {assign: visit, replace: visit, reload: () => go(url.href), toString: () => url.href, [Symbol.toPrimitive]: undefined};
+  const methods = {
+    assign: visit,
+    replace: visit,
+    reload: () => go(url.href),
+    toString: () => url.href,
+    [Symbol.toPrimitive]: undefined,
+  };
   const location = new Proxy(url, {
     get: (_, name) => (name in methods ? methods[name] : url[name]),
     set: (_, name, value) => (visit(name === 'href' ? value : Object.assign(new URL(url), {[name]: value})), true),
@@ -129,7 +177,10 @@ const streamOf = ways =>
   class extends TransformStream {
     constructor(format) {
       const chunks = [];
-      super({transform: chunk => void chunks.push(chunk), flush: out => out.enqueue(ways[format](Buffer.concat(chunks)))});
+      super({
+        transform: chunk => void chunks.push(chunk),
+        flush: out => out.enqueue(ways[format](Buffer.concat(chunks))),
+      });
     }
   };
 
@@ -159,6 +210,16 @@ const STAND_INS = {
     postMessage() {}
     close() {}
   },
+  /** This network has no way but sockets. */
+  EventSource: class {
+    addEventListener(kind, listener) {
+      if (kind === 'error') setTimeout(listener);
+    }
+    close() {}
+  },
+  Path2D: function () {
+    return brush();
+  },
   getComputedStyle: () => STYLE,
   scrollTo: nothing,
   scrollBy: nothing,
@@ -186,6 +247,24 @@ define(Element.prototype, {
   getClientRects() {
     return isShown(this) ? [this.getBoundingClientRect()] : [];
   },
-  animate: () => ({cancel: nothing, finish: nothing, pause: nothing, play: nothing, addEventListener: nothing, finished: Promise.resolve()}),
+  animate: () => ({
+    cancel: nothing,
+    finish: nothing,
+    pause: nothing,
+    play: nothing,
+    addEventListener: nothing,
+    finished: Promise.resolve(),
+  }),
   getAnimations: () => [],
 });
+
+/** It takes every call, and paints nothing. */
+const brush = () => {
+  const own = {
+    measureText: text => ({width: 7 * text.length}),
+    createLinearGradient: brush,
+    createRadialGradient: brush,
+  };
+  return new Proxy(own, {get: (_, name) => own[name] ?? nothing});
+};
+for (const {prototype} of [HTMLCanvasElement, OffscreenCanvas]) define(prototype, {getContext: brush});
