@@ -113,7 +113,8 @@ function placeOfKey({id, group}, key) {
 
 /** In the quiet view, the arrow keys move by sentences while a story is on screen, as they do in lessons and recordings.
  * @param {Ctx} ctx @param {KeyboardEvent} e */
-const isArrowOfStory = ({layers, playhead}, e) => !e.shiftKey && layers.isQuiet && Boolean(playhead.player?.beat);
+const isArrowOfStory = ({layers, playhead}, e) =>
+  !e.shiftKey && layers.isQuiet && Boolean(playhead.player?.beat || playhead.activity.isWaiting);
 
 /** A screen reader reads on with these keys, and the quiet view shows no speed. @param {Ctx} ctx @param {string} key */
 const isArrowOfReader = ({layers}, key) => layers.isFolded && ['ArrowUp', 'ArrowDown'].includes(key);
