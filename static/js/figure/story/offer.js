@@ -12,7 +12,7 @@ import {NEXT_TURN} from '../../core/double-tap.js';
  * @property {Offer} [question] a class's question, which covers the story and does not wait for the room
  * @property {Offer} [prediction] asks a class how the story ends, or shows what it has voted on
  * @property {string} [resume] the action that lets time go on, if somebody has stopped it
- * @property {Pick<Offer, 'key'|'params'>} [otherEnding] while the picture rests on an experiment's answer
+ * @property {{key: string, params?: Record<string, any>}} [otherEnding] while the picture rests on an experiment's answer
  * @property {{next?: {title: string, href: string}, live: {href: string}}} [claim] the ways on from the claim on stage
  * @property {Offer} [next] *Next* in other words
  * @property {Offer} [atRest] where there is no story

@@ -11,7 +11,7 @@ import {hasChosenSpeed, returnToStories} from './time.js';
 /** @type {() => true} */
 const always = () => true;
 
-/** @param {string} id @param {string} shortcut @param {string[]} keys @param {(ctx: RoomCtx) => true|string} enabled @param {(ctx: RoomCtx) => unknown} run */
+/** @param {string} id @param {string} shortcut @param {string[]} keys @param {(ctx: RoomCtx) => true|string} enabled @param {(ctx: RoomCtx, target?: any) => unknown} run */
 const storyAction = (id, shortcut, keys, enabled, run) => ({
   id: `story.${id}`,
   label: `story.${id}`,
@@ -93,6 +93,12 @@ const playerAction = (id, keys, type) =>
 const momentBeforeThis = ctx =>
   momentBefore(ctx.store.marks(), ctx.playhead.meant.seq, ctx.playhead.services, ctx.lenses, ctx.store.oldest);
 
+/** Changes the viewer's settings for stories, and keeps them. @param {RoomCtx} ctx @param {Partial<RoomCtx['story']>} settings */
+function choose({story, playhead}, settings) {
+  Object.assign(story, settings).keep();
+  playhead.changed({all: true});
+}
+
 export const storyActions = [
   storyAction(
     'moment',
@@ -101,22 +107,14 @@ export const storyActions = [
     ctx => (momentBeforeThis(ctx) ? true : 'story.why.no-moment'),
     ctx => ctx.playhead.seek({seq: momentBeforeThis(ctx)?.seq}),
   ),
-  {
-    ...storyAction('events', 'E', ['e', 'E'], always, ctx => {
-      ctx.story.events = !ctx.story.events;
-      ctx.story.keep();
-      ctx.playhead.changed({all: true});
-    }),
-    group: 'page',
-  },
+  {...storyAction('events', 'E', ['e', 'E'], always, ctx => choose(ctx, {events: !ctx.story.events})), group: 'page'},
   storyAction(
     'pace',
     'G',
     ['g', 'G'],
     ctx => (ctx.story.led ? 'story.why.led' : true),
     ctx => {
-      ctx.story.paced = !ctx.playhead.wantsPace || hasChosenSpeed(ctx);
-      ctx.story.keep();
+      choose(ctx, {paced: !ctx.playhead.wantsPace || hasChosenSpeed(ctx)});
       if (ctx.story.paced) return returnToStories(ctx);
       ctx.playhead.setPaced(false);
       return void ctx.playhead.roomPlayer?.cancel();
@@ -126,8 +124,8 @@ export const storyActions = [
   playerAction('back', [',', 'PageUp'], 'back'),
   playerAction('result', ['>'], 'skip'),
   storyAction('again', '', [], ctx => mayPress(ctx, 'back'), watchAgain),
-  storyAction('speed', '', [], always, ({story, playhead}) => {
-    story.changeSpeed();
+  storyAction('speed', '', [], always, ({story, playhead}, speed) => {
+    story.changeSpeed(speed);
     playhead.roomPlayer?.paceChanged();
     playhead.changed({all: true});
   }),
@@ -136,19 +134,13 @@ export const storyActions = [
     '',
     [],
     ({layers, playhead}) => (layers.isLed || !playhead.mayDrive ? 'story.why.led' : true),
-    ({story, playhead}) => {
-      story.asksFirst = !story.asksFirst;
-      story.keep();
-      playhead.changed({all: true});
-    },
+    ctx => choose(ctx, {asksFirst: !ctx.story.asksFirst}),
   ),
   storyAction('background', '', [], mayTry, async ctx => {
-    const {story, showing, playhead} = ctx;
+    const {showing, playhead} = ctx;
     const isWanted = !showing.hasBackground;
     if (!playhead.mayDrive) await branchOff(ctx);
-    story.background = isWanted;
-    story.keep();
+    choose(ctx, {background: isWanted});
     showing.tellServer();
-    playhead.changed({all: true});
   }),
 ];

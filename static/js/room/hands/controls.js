@@ -32,7 +32,9 @@ class Controls {
     this.share = button('quiet share', () => ctx.dialogs.exports(), [], {hidden: this.isOnDesk});
     /** A button, visible only with keyboard focus, that makes stories wait for *Next*. The menu has this setting
      * too. */
-    this.waits = button('button until-focused', () => this.toggleWaiting());
+    this.waits = button('button until-focused', () =>
+      ctx.actions.run('story.speed', ctx.story?.speed === 'wait' ? 'read' : 'wait'),
+    );
     this.bar = h('div', {class: 'hands'}, [this.pause, this.clear]);
     this.hint = h('p', {class: 'hands-hint'});
     document.querySelector('header .top-right')?.append(this.undo, this.share);
@@ -50,13 +52,6 @@ class Controls {
   togglePause() {
     const {hands, actions} = this.ctx;
     return actions.run(hands?.resumeAction || (hands?.isOffered ? 'time.stop' : 'time.toggle'));
-  }
-
-  toggleWaiting() {
-    const {story, playhead} = this.ctx;
-    story?.changeSpeed(story.speed === 'wait' ? 'read' : 'wait');
-    playhead.roomPlayer?.paceChanged();
-    playhead.changed({all: true});
   }
 
   /** @param {KeyboardEvent} e */
