@@ -22,6 +22,8 @@ READING_SECONDS = 12
 """No sentence of a story takes that long to read."""
 STILL_SECONDS = 5
 """Outside a story, a page that has not changed for so long shows no more. That is over two round trips."""
+MOST_ROUND_TRIPS = 5
+"""So many may lie between a press and its first sentence, as when it makes a room and loads its page."""
 MOUNTING_SECONDS = 1
 """A reloaded page has its controls this long after its first sentence."""
 BUTTON_SECONDS = 5
@@ -158,7 +160,8 @@ class Person:
         """Watch until that is so, or until the pages show no more. Return whether it is so."""
         began = self.now
         while not is_there():
-            changed_at = max(self.pressed_at, *(column.changed_at for column in self.columns))
+            answered_at = self.pressed_at + MOST_ROUND_TRIPS * 2 * self._way.delay
+            changed_at = max(answered_at, *(column.changed_at for column in self.columns))
             seconds = READING_SECONDS if self.tab.seen.button in NEXT else STILL_SECONDS
             if self._has_passed(seconds, changed_at) or self._has_passed(LONGEST_SECONDS, began):
                 return False
