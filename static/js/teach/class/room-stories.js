@@ -21,12 +21,15 @@ export function startStories(desk) {
       if (playhead.roomPlayer?.hasOwnStory) await letRun(desk);
     });
   };
-  playhead.activity.during(async () => {
+  const start = async () => {
     const player = await playerOf(ctx).catch(() => null); // the room runs without stories
     if (!player) return;
     adoptStudentsStories(desk, player);
     store.subscribe(what => what === 'snapshot' && tellClaim(), signal);
     for (const source of [connection, model]) source.subscribe(tellClaim, signal);
     tellClaim();
-  });
+  };
+  const {isLive, detour} = model.everybody;
+  if (isLive || detour || store.transport.story) playhead.activity.during(start);
+  else start();
 }
