@@ -75,7 +75,7 @@ export class Invitations {
     }));
     const best = bestOf(usual, all);
     this.best = buttons.find(({name}) => name === best?.name);
-    this.isBestRepeatable = Boolean(best?.worksDuringFaults && !best.after && !best.then && usual.length > 3);
+    this.isBestRepeatable = Boolean(best?.worksDuringFaults && !best.after && usual.length > 3);
     const states = buttons.map(it => ({
       name: it.name,
       isPossible: ctx.actions.enabled(it.id) === true,
