@@ -95,9 +95,14 @@ async def _crowd(port: int) -> dict[str, list[float]]:
 
 async def _delay(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
     later = asyncio.get_running_loop().call_later
+
+    def pass_on(data: bytes) -> None:
+        if not writer.is_closing():
+            writer.write(data)
+
     with suppress(ConnectionError):
         while data := await reader.read(2**16):
-            later(DELAY, lambda it: writer.is_closing() or writer.write(it), data)
+            later(DELAY, pass_on, data)
     later(DELAY, writer.close)
 
 

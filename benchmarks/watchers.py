@@ -94,7 +94,7 @@ class Visitor:
         self.own_names = {hello[key]: token_hex(len(hello[key]) // 2) for key in ("page", "tab")}
         address = f"ws://127.0.0.1:{port}/ws/rooms/live"
         async with connect(
-            address, max_size=None, open_timeout=PATIENCE, additional_headers=ONE_ADDRESS
+            address, max_size=None, ping_interval=None, open_timeout=PATIENCE, additional_headers=ONE_ADDRESS
         ) as socket:
             await asyncio.gather(self._send(socket), self._read(socket))
 
