@@ -4,11 +4,9 @@ import pytest
 
 from tests.sweeping import sampled
 from tests.transcripts.at_random import random_transcript
-from tests.transcripts.expected_failures import DIFFERS
 from tests.transcripts.play import WAYS, difference, play
 
 
-@DIFFERS
 @pytest.mark.parametrize("seed", sampled(range(60), [0, 1]))
 def test_random_presses_give_one_transcript_in_every_way(browsers, seed):
     expected = random_transcript(seed, browsers)
