@@ -79,7 +79,7 @@ async function judgeDetour(lesson, names, events) {
   const serviceOf = new Map(plan.beats.flatMap(({narrations = {}}) => Object.entries(narrations).map(([service, beat]) => [beat, service])));
   for (const beat of [...serviceOf.keys()].filter(({key}) => key.startsWith('comparison.'))) {
     const whole = ctx.store.with(future.events.filter(({time}) => time <= beat.from));
-    untrue.push(...inComparison(beat, probed), ...broken(beat.key, ofComparison({...ctx, store: whole}, beat, whole.head, plan.origin.began)));
+    untrue.push(...inComparison(beat, probed), ...broken(beat.key, ofComparison({...ctx, store: whole}, beat, whole.head, plan.origin)));
   }
   const told = [...serviceOf].map(([beat, service]) => inWords({...ctx, store, lens: ctx.lenses.onStage(ctx.lenses.of(service))}, beat));
   return {type: 'verdict', untrue: [...new Set(untrue)], told, end: endOf(plan.beats.at(-1))};

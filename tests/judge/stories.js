@@ -60,7 +60,7 @@ export class StoryJudge {
   claimsOfComparison(seq) {
     const {store, playhead} = this.ctx;
     const {since, began} = playhead.player.plan?.origin ?? {};
-    return store.event(since + 1) && ((_p, _pic, _past, beat) => ofComparison(this.ctx, beat, seq, began));
+    return store.event(since + 1) && ((_p, _pic, _past, beat) => ofComparison(this.ctx, beat, seq, {since, began}));
   }
 
   /** @param {number} seq @param {any} told */

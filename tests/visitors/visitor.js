@@ -128,6 +128,7 @@ class Visitor {
       action: plan && openAction?.origin.actions[0],
       end,
       rests: Boolean(player?.beat && restsBeforeRetry(player.beat) && player.state.name === 'waiting' && player.pace() !== 'wait'),
+      state: playhead.activity.name,
       looks_back: !playhead.shown.live,
       untrue: this.judge.look(),
       names: Object.fromEntries(this.invitations.buttons.map(({id, el}) => [el.textContent, id.split('.').at(-1)])),

@@ -55,6 +55,8 @@ class Seen:
     """The virtual time of their conclusion."""
     rests: bool = False
     """Whether the story waits before a retry, although the pace is not *Step*."""
+    state: str = ""
+    """What the page is doing (static/js/core/activity.js)."""
     looks_back: bool = False
     """Whether the picture has left the room for its past."""
     untrue: list[str] = field(default_factory=list)

@@ -379,7 +379,8 @@ export class Playhead {
     this.readPlayer();
     if (!this.directed) {
       this.move(wall, dt);
-      if (dt) this.flow += ((this.time - before) / dt - this.flow) * Math.min(1, dt / SPEED_WINDOW_MS);
+      const hasLooped = this.following && this.time < before;
+      if (dt && !hasLooped) this.flow += ((this.time - before) / dt - this.flow) * Math.min(1, dt / SPEED_WINDOW_MS);
     }
     this.moves = false;
     this.present(wall);

@@ -4,12 +4,13 @@ import {Picture} from '../picture.js';
 
 /** One protocol's picture, and its events since the story began. */
 class Side {
-  constructor({store, lenses}, {nameOf}, seq, began) {
+  constructor({store, lenses}, {nameOf}, seq, origin) {
     const lens = lenses.of(nameOf);
+    const {since, began} = origin;
     this.store = store;
     this.began = began;
     this.pic = new Picture(store.viewAt(seq), lens);
-    this.events = store.range(1, seq).filter(e => e.time >= began && [lens.service, lens.client].includes(e.service));
+    this.events = store.range(since + 1, seq).filter(e => e.time >= began && [lens.service, lens.client].includes(e.service));
     this.leaders = this.pic.running.filter(({s}) => lens.standing(s) === 'leads').length;
   }
   applying(rules) {
@@ -71,6 +72,6 @@ export const COMPARISONS = {
   'delays.forwarded': (p, left, right) => ({...delays(p, left, right), 'a follower has answered': right.pic.clients.some(id => right.pic.lens.standing(right.pic.state(right.pic.asks(id).server)) === 'follows')}),
 };
 
-/** The claims of a comparison at an event, in a story that began at a time. */
-export const ofComparison = (ctx, {key, params}, seq, began) =>
-  COMPARISONS[key.replace('comparison.', '')](params, ...[params.left, params.right].map(it => new Side(ctx, it, seq, began)));
+/** The claims of a comparison at an event, in the story with that origin. */
+export const ofComparison = (ctx, {key, params}, seq, origin) =>
+  COMPARISONS[key.replace('comparison.', '')](params, ...[params.left, params.right].map(it => new Side(ctx, it, seq, origin)));

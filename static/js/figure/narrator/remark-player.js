@@ -67,7 +67,8 @@ export class RemarkPlayer extends Player {
   speak() {
     const {moment} = this;
     const all = remarksAt(this.ctx, moment);
-    const remark = (this.isRunning && moment.playing && all.find(({topic}) => topic === this.remark?.topic)) || all[0];
+    const stays = this.isRunning || this.ctx.playhead.roomPlayer?.lookout.isStoryDue; // no further remark delays that story
+    const remark = (stays && moment.playing && all.find(({topic}) => topic === this.remark?.topic)) || all[0];
     if (remark.topic !== this.remark?.topic) {
       this.began = moment.seq;
       this.send({type: 'load', beats: [{start: moment.time, segments: []}]});

@@ -52,6 +52,20 @@ export class Future {
     return views[count - 1] ?? first();
   }
 
+  /** A stretch after a time that can be played again and again, if the cluster is calm: from one heartbeat to a later one, or
+   * all of it where nothing happens. @param {number} time @returns {[from: number, to: number]|undefined} */
+  routineAfter(time) {
+    const start = Math.max(time, this.newsUntil, this.settled);
+    const rest = this.events.filter(it => it.time > start);
+    if (!this.calmUntil || start >= this.now) return undefined;
+    if (!rest.length) return [start, this.now];
+    const first = rest.find(({kind}) => kind === 'timeout');
+    const last = rest.findLast(
+      ({kind, node, body}) => kind === 'timeout' && node === first?.node && body[0] === first.body[0],
+    );
+    return first && last && last.time > first.time ? [first.time, last.time] : undefined;
+  }
+
   /** Whether it can still happen, after all that has come from the room since. @param {import('../../types.js').Ctx['store']} store */
   holdsIn({branch, history, head}) {
     return branch === this.branch && !history.range(this.seq + 1, head).some(event => this.isContradictedBy(event));

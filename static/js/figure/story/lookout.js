@@ -32,6 +32,8 @@ export class Lookout {
   kept = null;
   /** The latest one whose news has made no story. @type {Future|null} */
   uneventful = null;
+  /** Where the one in use begins. */
+  latest = {place: '', seq: 0};
   /** The wall time before which it does not ask. */
   notBefore = 0;
 
@@ -51,6 +53,12 @@ export class Lookout {
     const {store} = ctx;
     const holds = kept?.place === placeOf(ctx) && kept.future.now >= store.now && kept.future.holdsIn(store);
     return holds ? kept.future : null;
+  }
+
+  /** Makes it the one that the picture is played from. @param {Future|null} future */
+  use(future) {
+    this.ctx.store.future = future;
+    if (future) this.latest = {place: placeOf(this.ctx), seq: future.seq};
   }
 
   get mayAsk() {
@@ -74,19 +82,36 @@ export class Lookout {
     return future;
   }
 
-  /** Whether the page is to tell what is still to come in a look-ahead. A class and a lesson ask for that themselves.
-   * @param {Future|null} future */
-  hasStoryIn(future) {
-    const {playhead, story} = this.ctx;
-    const hasNews = future && future !== this.uneventful && future.newsUntil > playhead.time;
-    return Boolean(hasNews) && playhead.paced && !story?.led;
+  /** Whether the page tells what happens by itself. A class and a lesson ask for that. */
+  get tellsStories() {
+    return this.ctx.playhead.paced && !this.ctx.story?.led;
   }
 
-  /** Whether such a story may begin now. */
+  /** Whether such a story is still to come in a look-ahead. @param {Future|null} future */
+  hasStoryIn(future) {
+    const hasNews = future && future !== this.uneventful && future.newsUntil > this.ctx.playhead.time;
+    return Boolean(hasNews) && this.tellsStories;
+  }
+
+  get isStoryDue() {
+    return this.ctx.store.isLed && this.hasStoryIn(this.ready ?? this.ctx.store.future);
+  }
+
+  /** Whether such a story may begin now. Only a command cuts a remark short. */
   get mayStart() {
     const {playhead, narrator, store} = this.ctx;
     const isWatched = playhead.following && playhead.playing && !document.hidden && !store.transport.rests;
-    return isWatched && playhead.time >= store.now && !narrator?.isGreeting;
+    return isWatched && playhead.time >= store.now && (this.expectsStory || !narrator?.isGreeting);
+  }
+
+  /** Whether a command without a story of its own has just ended the last look-ahead. What follows from it comes next. The room
+   * ends a story before it sends the command's events. */
+  get expectsStory() {
+    const {store, playhead} = this.ctx;
+    const {place, seq} = this.latest;
+    if (!this.tellsStories || place !== placeOf(this.ctx)) return false;
+    const hasCommand = store.history.range(seq + 1, store.head).some(({kind}) => kind === 'command');
+    return hasCommand || playhead.roomPlayer?.session.name === 'telling';
   }
 
   /** What a page that leads wants to request. @param {boolean} isResting @returns {import('./session.js').Room['wanted']} */
@@ -94,19 +119,23 @@ export class Lookout {
     const {store, playhead, story} = this.ctx;
     const {ready} = this;
     if (!store.isLed || !playhead.following) return '';
-    if (!isResting) return ready || (this.mayAsk && (playhead.playing || !story?.led)) ? 'rest' : '';
-    if (this.hasStoryIn(ready ?? store.future)) return this.mayStart && (ready || this.mayAsk) ? 'due' : '';
+    if (!isResting && !ready && !(this.mayAsk && (playhead.playing || !story?.led))) return '';
+    if (!isResting) return this.expectsStory ? 'due' : 'rest';
+    if (this.isStoryDue) return this.mayStart && (ready || this.mayAsk) ? 'due' : '';
     return ready ? 'rest' : '';
   }
 
   /** The time to which the picture comes between two stories. It stands before one that is due.
-   * @param {number} ms of wall time @param {boolean} isOwn whether the page's look-ahead is for what it shows */
-  timeAfter(ms, isOwn) {
+   * @param {number} ms of wall time @param {boolean} isOwn whether the page's look-ahead is for what it shows
+   * @param {boolean} mayRepeat whether nobody would notice that the room stands */
+  timeAfter(ms, isOwn, mayRepeat) {
     const {store, playhead} = this.ctx;
     const {future, tempo, now, transport} = store;
     const rate = transport.rests ? 0 : 1000 * transport.speed;
     const next = tempo.virtual(Math.max(tempo.even(playhead.time) + ms * rate, tempo.even(now) - MAX_LAG_MS * rate));
-    if (!future || !isOwn || this.hasStoryIn(this.ready ?? future)) return Math.max(playhead.time, Math.min(next, now));
+    if (!future || !isOwn || this.isStoryDue) return Math.max(playhead.time, Math.min(next, now));
+    const [from, to] = (mayRepeat && future.routineAfter(now)) || [];
+    if (from && to) return next < to ? next : Math.min(to, from + next - to);
     if (future.now - next < MARGIN_MS * rate && this.mayAsk && !this.ready) this.renew();
     return Math.max(playhead.time, Math.min(next, Math.max(now, future.now)));
   }

@@ -38,7 +38,8 @@ export class Reporter {
   intercept(message, send) {
     const {ctx, lookout} = this.player;
     const {store, playhead, showing} = ctx;
-    if (!TIMELESS.includes(message.type)) this.progress(0);
+    const isOnlyAttention = message.type === 'show' && this.player.place === this.player.session.place;
+    if (!TIMELESS.includes(message.type) && !isOnlyAttention) this.progress(0);
     if (message.type === 'transport' && ['play', 'pause'].includes(message.action ?? ''))
       return playhead.activity.during(() => send(message));
     if (!MOVES.includes(message.type)) return send(message);

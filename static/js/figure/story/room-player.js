@@ -147,7 +147,7 @@ export class RoomPlayer extends StagePlayer {
   begin(answer) {
     if (!answer?.plan) return this.beginRest(answer?.future, answer?.time);
     const {plan, future = null, index = 0, elapsedMs, left} = answer;
-    const {store, story} = this.ctx;
+    const {story} = this.ctx;
     const isAnswered = Boolean(answerIn(plan.beats.slice(-1)));
     const waits =
       ((plan.isStuck || isAnswered) && !story?.runsOn && answer.outcome === 'telling') || this.policy.waitsAtEnd();
@@ -167,7 +167,7 @@ export class RoomPlayer extends StagePlayer {
     Object.assign(this, {plan, furthest, mirrored: null, hasGoneBack: Boolean(left?.hasGoneBack)});
     this.isRereading = Boolean(left?.hasGoneBack);
     if (plan.origin.actions.length) this.openAction = plan;
-    store.future = future;
+    this.lookout.use(future);
     this.send({type: 'load', beats, index, elapsedMs, isBack: left?.isBack});
     if (!left?.hasEnded) return;
     this.send({type: 'end'});
@@ -179,7 +179,7 @@ export class RoomPlayer extends StagePlayer {
   beginRest(future, time) {
     const {store, playhead} = this.ctx;
     if (this.session.purpose === 'leap') this.unload();
-    store.future = future ?? null;
+    this.lookout.use(future ?? null);
     const rested = this.bookmark.takeRest();
     const isAsLeft = future && rested > 0 && !this.lookout.hasStoryIn(future);
     if (playhead.following)
@@ -190,8 +190,9 @@ export class RoomPlayer extends StagePlayer {
   /** Moves the picture of a page that leads, between two stories. @param {number} ms of wall time */
   rest(ms) {
     const {name} = this.session;
-    this.ctx.playhead.time = this.lookout.timeAfter(ms, name === 'resting' || name === 'opening');
-    if (this.reporter.isRoomNeeded) this.reporter.progress();
+    const {isRoomNeeded} = this.reporter;
+    this.ctx.playhead.time = this.lookout.timeAfter(ms, name === 'resting' || name === 'opening', !isRoomNeeded);
+    if (isRoomNeeded) this.reporter.progress();
   }
 
   get origin() {
