@@ -6,13 +6,14 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from app.sim.show_me import claims
-from tests.browser.conftest import OpenPage
+from tests.browser.conftest import PHONE, OpenPage
 from tests.browser.pages import show_me
 from tests.serving import Served
 from tests.visitors.claims import sentences_of
 
 CLAIM = claims()["2pc-single-point"]
 SENTENCES = sentences_of(CLAIM)
+STEP_BY_STEP = """localStorage.setItem('quorumscope.story', '{"speed": "wait"}')"""
 
 
 def says(page: Page, sentence: str) -> None:
@@ -55,3 +56,24 @@ def test_the_search_and_a_plans_add_find_it_by_another_name(open_page: OpenPage,
 def test_its_page_brings_the_first_sentence(served: Served) -> None:
     assert f">{SENTENCES[0]}</p>" in served.http.get(CLAIM.address).text
     assert served.http.get("/show/nothing").status_code == 404
+
+
+def test_a_phone_shows_the_title_and_only_a_return_goes_on_halfway(open_page: OpenPage) -> None:
+    page = open_page(CLAIM.address, size=PHONE, script=STEP_BY_STEP)
+    expect(page.locator(".top-name")).to_have_text(f"{CLAIM.scenario.title['en']} · 2PC")
+    expect(page.locator(".servers")).to_be_hidden()
+    page.locator(".controls:has(.trail-marks .told) .forward-button").click()
+    says(page, SENTENCES[1])
+    page.reload()
+    says(page, SENTENCES[1])
+    show_me(page, "2pc-inconsistency").click()
+    says(page, sentences_of(claims()["2pc-inconsistency"])[0])
+    page.go_back()
+    page.reload()  # without the browser's cache of the page
+    says(page, SENTENCES[1])
+    show_me(page, CLAIM.name).click()
+    says(page, SENTENCES[0])
+    page.locator('.ready .node[data-node="n3"]').click()
+    page.locator(".show-me > summary").click()
+    page.locator(".to-live").click()
+    page.wait_for_url("**/live?show=2pc")

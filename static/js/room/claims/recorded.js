@@ -3,6 +3,7 @@
 
 import {BegunLine} from '../../core/program/begun.js';
 import {jsonResponse} from '../../core/program/json-response.js';
+import {session} from '../../core/page.js';
 import {roomWithin} from '../../core/rooms.js';
 import {ask, connect, lend} from '../../core/server.js';
 
@@ -65,10 +66,19 @@ class RecordedRoom {
   }
 }
 
+/** A claim that is opened anew begins at its first sentence. After a reload or Back, it goes on at this page's bookmark
+ * (figure/story/bookmark.js). */
+function forgetEarlierVisit() {
+  const [visit] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
+  if (visit?.type === 'navigate') session('bookmark', location.pathname, '');
+}
+
 /** @param {Ctx} ctx of a room that is not mounted yet @param {string} json */
 export function playRecording(ctx, json) {
   /** @type {Recording} */ const recording = JSON.parse(json);
   ctx.showing.picture = recording.picture;
   ctx.waysOn = recording.waysOn;
-  if (!ctx.page?.room) lend(new RecordedRoom(ctx, recording));
+  if (ctx.page?.room) return;
+  forgetEarlierVisit();
+  lend(new RecordedRoom(ctx, recording));
 }
