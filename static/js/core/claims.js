@@ -9,6 +9,10 @@ export const isClaim = ({room}) => Boolean(room?.config?.interruptible);
  * @param {import('./store.js').Store} store */
 export const isChangedClaim = store => isClaim(store) && (store.wasUsed || store.actions.some(({left}) => !left));
 
+/** Whether the run still follows a claim's script, whose sentences then explain all that it arranges.
+ * @param {import('./store.js').Store} store */
+export const followsScript = store => isClaim(store) && !isChangedClaim(store);
+
 /** Returns the name of the claim (a *Show me…* demonstration) that the room plays, or '' if it plays none.
  * @param {{room?: import('../types.js').Room}} store */
 export const claimOnStage = store => (isClaim(store) && store.room?.config.scenario) || '';

@@ -5,7 +5,7 @@
 
 import {silencedBy, unheardIn} from '../../lenses/shared/unheard.js';
 import {BASE} from '../../core/base.js';
-import {isChangedClaim, isClaim} from '../../core/claims.js';
+import {followsScript} from '../../core/claims.js';
 import {inBrowser} from '../../core/keeping.js';
 import {serversOf} from '../../core/leaders.js';
 import {isJustBroken, lawsOnStage} from '../../core/laws.js';
@@ -230,8 +230,7 @@ class Overlay {
       .filter(rule => isShown(rule) && !(isDelivered && rule.startsWith('hold ')))
       .map(rule => ruleInWords(rule, this.ctx));
     const isCrowded = rules.length > FEW && this.root.clientWidth < NARROW_PX; // they would cover the board
-    const isStaged = isClaim(this.ctx.store) && !isChangedClaim(this.ctx.store); // its sentences say what is late
-    if (!isStaged) words.push(...(isCrowded ? [t('stage.rule.many')] : rules));
+    if (!followsScript(this.ctx.store)) words.push(...(isCrowded ? [t('stage.rule.many')] : rules));
     hide(this.banner, !words.length);
     hide(this.automatic, !network.manual || !this.ctx.layers?.hasQuiet || !this.isQuiet); // *Details* has it among the tools
     if (network.manual) text(this.automatic, t('actions.manual.on'));

@@ -1,7 +1,7 @@
 /** The ways on from a claim (a *Show me…* demonstration): the next claim of its tab, and the live cluster at that tab. */
 
 import {BASE} from '../../core/base.js';
-import {claimOnStage, isChangedClaim} from '../../core/claims.js';
+import {claimOnStage, followsScript} from '../../core/claims.js';
 import {liveServiceOf} from '../controls/servers.js';
 
 /** @import {Ctx} from '../../types.js' */
@@ -22,7 +22,7 @@ export function wayBack(ctx) {
  * @param {Ctx} ctx @returns {{next?: {title: string, href: string}, live: {href: string}}|undefined} */
 export function claimEnd(ctx) {
   const href = wayBack(ctx);
-  if (!href || isChangedClaim(ctx.store)) return undefined;
+  if (!href || !followsScript(ctx.store)) return undefined;
   const next = ctx.waysOn?.next;
   return {...(next && {next: {title: next.title[ctx.i18n.lang()], href: BASE + next.path}}), live: {href}};
 }

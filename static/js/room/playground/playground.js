@@ -2,7 +2,6 @@
  * trace, except where the visitor has put the writer and the reader for their next requests. */
 
 import {loadStyles} from '../../core/styles.js';
-import {isClaim} from '../../core/claims.js';
 import {WITH_ROW} from '../../figure/lenses.js';
 import {RIVAL, roleOf} from '../../core/roles.js';
 import {Facts} from '../../figure/row/facts.js';
@@ -38,15 +37,15 @@ export class Playground extends ToldPlayground {
     this.offered = 'try-failed';
   }
 
-  /** Whether the quorum playground can be used in this run. It cannot in a lesson or scenario (except those of
-   * *Show me…*), if the quorum store has non-default options or too many servers, or if users deliver messages or act
+  /** Whether the quorum playground can be used in this run. It cannot in a lesson or scenario (unless its script
+   * stops when a user acts), if the quorum store has non-default options or too many servers, or if users deliver messages or act
    * as servers. */
   get fitsRun() {
     const {showing, store, lenses, narrator, direction, playhead, players} = this.ctx;
     if (playhead.shown.view?.network.manual || Object.keys(players ?? {}).length) return false;
-    const {scenario, nodes = []} = store.room?.config ?? {};
+    const {scenario, interruptible, nodes = []} = store.room?.config ?? {};
     const {ask, writeBack} = lenses.of(WITH_ROW).described.options ?? {};
-    const isPrepared = !isClaim(store) && (scenario || showing.ofLesson || narrator?.script || direction?.hide);
+    const isPrepared = !interruptible && (scenario || showing.ofLesson || narrator?.script || direction?.hide);
     return !isPrepared && nodes.length <= MOST_SERVERS && ask === 'all' && !writeBack;
   }
 

@@ -1,6 +1,5 @@
 /** Directs a room's stage as its scenario's sentences point, until somebody interferes. From then on, stories direct it. */
 
-import {isClaim} from '../../core/claims.js';
 import {bodyOf} from '../../core/events.js';
 import {directStage} from '../../figure/authored/beat.js';
 import {directionOfSentence} from '../../figure/pointers.js';
@@ -25,9 +24,9 @@ function isUntouched({store, playhead, narrator}, seq) {
  * @param {Ctx} ctx @param {Shown} shown @returns {Direction|undefined} */
 function directionAt(ctx, {view, seq}) {
   const {store, layers, lenses, narrator} = ctx;
-  const {script} = store.room.config;
+  const {script, interruptible} = store.room.config;
   if (!view || !layers.isQuiet || lenses.picture || !isUntouched(ctx, seq)) return undefined;
-  if (isClaim(store) && !narrator?.script) return undefined; // its story has the pointers
+  if (interruptible && !narrator?.script) return undefined; // such a script is told as beats, which have the pointers
   if (!hasPointers(script) && !ctx.lens.shelves) return undefined;
   const {isUnconcluded, hidesCounts} = lenses.onStage(ctx.lens);
   if (isUnconcluded || hidesCounts) return undefined;
