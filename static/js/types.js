@@ -459,7 +459,6 @@
  * @property {(kind: string, id: string) => boolean} [takesPick] whether the page uses a click on that object, in place of its menu
  * @property {() => boolean} [asksForNode] whether a click on a node answers a question, in a class
  * @property {Record<string, string>} [players] who plays each node, in a class
- * @property {import('./room/views/turns.js').Turns} [turns] tells two protocols one after the other, on a phone
  * @property {import('./room/hands/hands.js').Hands} [hands] arranges while time stands
  * @property {import('./room/hands/link.js').Linked} [linked] the shared experiment with which the room was opened
  * @property {import('./room/actions/hand.js').Hand} [hand] tries ZooKeeper's lessons (room/actions/hand.js)

@@ -271,10 +271,10 @@ def test_the_crash_waits_for_both_coordinators_also_on_a_phone(
     page.reload()
     large_button(page, "crash-after-votes").click()
     skip_to_result(page)
-    page.wait_for_selector('.focus[data-service="2pc"]')
-    skip_to_result(page)
     blocks = text_of("comparison.outcome.blocked")
-    expect(page.locator(".comparison")).to_contain_text(like("comparison.differ", right="2PC", other=blocks))
+    expect(page.locator('.focus[data-service="2pc"] .caption-words')).to_contain_text(
+        like("comparison.differ", right="2PC", other=blocks)
+    )
     assert any("crash n1 before save on 3pc,2pc" in text for text in sent)
 
 

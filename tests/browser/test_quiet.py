@@ -237,10 +237,7 @@ def test_a_tab_offers_its_pair_and_the_comparison_stays(
     drawn(page)
     large_button(page, "crash-after-votes").click()
     skip_to_result(page)
-    if size == PHONE:
-        page.wait_for_selector('.focus[data-service="2pc"]')
-        skip_to_result(page)
-    sentence = page.locator(".comparison" if size == PHONE else ".compares .caption-words")
+    sentence = page.locator(".focus .caption-words" if size == PHONE else ".compares .caption-words")
     expect(sentence).to_contain_text("2PC blocks participants until they learn the decision, while 3PC")
     expect(sentence).to_be_in_viewport(ratio=1)
 
