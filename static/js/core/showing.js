@@ -70,7 +70,7 @@ export class Showing {
     return this.names.length > 1;
   }
 
-  /** In the quiet view and in a detour from a lesson, a phone has room for one stage, the one in focus (room/views/turns.js). */
+  /** In the quiet view and in a detour from a lesson, a phone has room for one stage, the one in focus (figure/story/by-turns.js). */
   get isByTurns() {
     const {layers, story} = this.ctx;
     const hasOneStage = layers?.isFolded || (this.ofLesson && story && !story.waits);

@@ -56,7 +56,6 @@ export function mountAround(stage, ctx) {
     hands(stage, ctx),
     plans(stage, ctx),
     askFirst(ctx),
-    turns(ctx),
     scenarioPointers(ctx),
     ...panels,
   ];
@@ -290,12 +289,6 @@ function askFirst(ctx) {
     load,
     () => Boolean(ctx.story?.asksFirst || ctx.story?.isPosed) && ctx.actions.enabled('story.ask') === true,
   );
-}
-
-/** From when two protocols first share a phone's screen. @param {Ctx} ctx */
-function turns(ctx) {
-  const load = () => Promise.all([import('./views/turns.js'), playerOf(ctx)]).then(([m, it]) => new m.Turns(ctx, it));
-  return new Later(ctx, load, () => ctx.showing.isByTurns);
 }
 
 /** If the room plays a narrated scenario, loads the view that highlights what each sentence refers to.

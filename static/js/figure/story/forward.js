@@ -25,7 +25,7 @@ export function moveByArrows(el, ctx) {
 }
 
 /** Whether the story's last sentence is on screen, and the picture has stopped moving. @param {Ctx} ctx */
-const isAtEnd = ({playhead: {player}, turns}) => !player?.beat || (player.isLast && player.hasMoved && !turns?.next);
+const isAtEnd = ({playhead: {player}}) => !player?.beat || (player.isLast && player.hasMoved);
 
 /** After an earlier action's story, *Next* leads to the following one. After a reload, only *Back* may lead to a story.
  * @param {Ctx} ctx @returns {Facts['story']} */
@@ -65,9 +65,9 @@ export class Forward {
    * @param {Pick<Facts, 'atRest'|'followUp'|'claim'>} [row] what it offers besides, if it stands in the row of controls */
   draw(hasStory, mayResume, row) {
     const {ctx, root} = this;
-    const {playhead, hands, actions, i18n, turns} = ctx;
+    const {playhead, hands, actions, i18n} = ctx;
     const resume = mayResume ? hands?.resumeAction : '';
-    const otherEnding = hasStory && !turns?.next ? hands?.otherEnding : undefined;
+    const otherEnding = hasStory ? hands?.otherEnding : undefined;
     const offer = offerOf(playhead.activity.name, {
       story: hasStory ? storyOf(ctx) : 'none',
       resume,

@@ -6,6 +6,7 @@
 import {session} from '../../core/page.js';
 import {USUAL_POLICY} from '../../core/story.js';
 import {Bookmark} from './bookmark.js';
+import {turnToBeat} from './by-turns.js';
 import {Familiar, GLANCE_MS} from './familiar.js';
 import {catchUp, goBackAlone, showRoomsStory} from './following.js';
 import {bringStoryIntoView} from './in-view.js';
@@ -271,6 +272,7 @@ export class RoomPlayer extends StagePlayer {
     this.furthest = Math.max(this.furthest, this.index);
     if (this.state.name === 'ended') this.lastSentence ??= new LastSentence(this.ctx, this.time);
     else this.lastSentence = null;
+    if (effects.includes('moved')) turnToBeat(this);
     super.changed(effects);
     if (effects.includes('moved') && this.hasOwnStory) this.reporter.position();
     if (!effects.includes('ended')) return;

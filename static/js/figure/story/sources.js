@@ -3,6 +3,7 @@
 import {isClaim} from '../../core/claims.js';
 import {FAR_SPAN_US, horizonOf} from '../../core/horizon.js';
 import {session} from '../../core/page.js';
+import {planByTurns} from './by-turns.js';
 import {Future} from './future.js';
 import {lookAhead} from './lookout.js';
 import {endOf, msUntil} from './motion.js';
@@ -121,7 +122,7 @@ async function action(player, {events, branch, tab, ahead, setup, interrupts, is
     ...(setup && !isRepeat && !isAskedFirst() ? leadIn(ctx, origin, setup, beats.length) : opening),
   ];
   const cut = (/** @type {Future} */ future) => {
-    const planFrom = (/** @type {Origin} */ it) => planOf(ctx, {...it, ...extentOf(future)}, future);
+    const planFrom = (/** @type {Origin} */ it) => planByTurns(ctx, {...it, ...extentOf(future)}, future);
     const plan = interrupting.map(planFrom).find(hasResult) ?? planFrom(origin);
     const lead = leadFor(plan);
     return {
@@ -149,7 +150,7 @@ async function behind(player, origin, isWanted) {
 async function planFromPast(ctx, origin, isWanted) {
   const {store, connection, playhead} = ctx;
   const [events = [origin.since, origin.since]] = origin.actions;
-  const past = () => planOf(ctx, {...origin, horizon: store.now, after: store.head, settled: 0});
+  const past = () => planByTurns(ctx, {...origin, horizon: store.now, after: store.head, settled: 0});
   const deadline = playhead.wall() + MAX_BEHIND_MS;
   const isLate = () => store.now > origin.began + horizonOf(ctx).span || playhead.wall() > deadline;
   // Failures are ignored. Without the first message the result comes later; without the second, the speed-up expires by itself.
@@ -220,7 +221,8 @@ async function resume(player, _, isWanted) {
   const isOvertaken = hasCommand && !(isHeld && store.transport.story?.origin?.after === origin.after);
   if (isOvertaken || store.branch !== future.branch || !store.viewAt(origin.since)) return ended;
   const isOfClaim = isClaim(store) && !origin.since && !origin.actions.length;
-  const cut = (isOfClaim && (await import('./claim.js')).claimPlan(ctx, origin, future)) || planOf(ctx, origin, future);
+  const claim = isOfClaim && (await import('./claim.js')).claimPlan(ctx, origin, future);
+  const cut = claim || planByTurns(ctx, origin, future, shown[0]);
   const unshown = cut.beats.slice(Math.max(0, cut.beats.length + shown.length - count));
   const beats = shown.length ? [...shown, ...unshown] : cut.beats;
   // A room that has let go of the story has run on for other viewers. They get the first beat that is not over.
@@ -241,7 +243,7 @@ async function resumeBehind({ctx}, left, isWanted) {
   if (!store.viewAt(origin.since)) return null;
   const isWhole = shown.length > 0 && origin.horizon <= (store.event(origin.after + 1)?.time ?? store.now);
   if (!isWhole) await fetchPast(store, origin);
-  const plan = isWhole ? planOf(ctx, origin) : await planFromPast(ctx, origin, isWanted);
+  const plan = isWhole ? planByTurns(ctx, origin, undefined, shown[0]) : await planFromPast(ctx, origin, isWanted);
   if (!plan?.beats.length) return null;
   const {beats} = plan;
   const first = beats.findIndex((beat, i) => i === beats.length - 1 || (i >= index && endOf(beat) >= time));
