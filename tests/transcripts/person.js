@@ -2,6 +2,8 @@
 
 import {isShown} from './window.js';
 
+/** Side by side, a phone shows only the stage in focus. */
+const compactWindow = () => matchMedia('(max-width: 699px)');
 const CAPTION = '.caption-words, .l-caption';
 const FORWARD = '.k-next .primary, .forward-button';
 const TRAIL = '.trail-marks';
@@ -46,9 +48,9 @@ function positionOf(trail) {
 export function look() {
   const find = shownNow();
   const [forward] = find(FORWARD);
-  const comparison = find('.comparison'); // on a phone, it covers both captions
+  const isOnStage = el => !compactWindow().matches || !el.closest('.pair.is-quiet .stage-box:not(.focus)');
   return {
-    sentence: (comparison.length ? comparison : find(CAPTION)).map(textOf).filter(Boolean).join(' | '),
+    sentence: find(CAPTION).filter(isOnStage).map(textOf).filter(Boolean).join(' | '),
     position: positionOf(find(TRAIL)[0]),
     button: forward ? textOf(forward) : '',
     marks: find(MARKS).map(labelOf).filter(Boolean),

@@ -71,7 +71,10 @@ export class PageWindow {
       addEventListener: inner.addEventListener.bind(inner),
       removeEventListener: inner.removeEventListener.bind(inner),
       dispatchEvent: inner.dispatchEvent.bind(inner),
-      matchMedia: inner.matchMedia.bind(inner),
+      matchMedia(list) {
+        const queries = list.split(',').map(query => inner.matchMedia(query.trim())); // happy-dom would demand all of them
+        return queries.find(query => query.matches) ?? queries[0];
+      },
       fetch: (address, init) => this.fetch(address, init),
     });
     define(document, {
