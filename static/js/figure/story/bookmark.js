@@ -6,7 +6,9 @@ import {fromWire} from './reporter.js';
 
 /** @import {Ctx} from '../../types.js' */
 
-const [KEY, REST_KEY] = ['quorumscope.bookmark', 'quorumscope.rested'];
+/** Each page has its own, so Back from a claim finds the one before as it was left. room/claims/recorded.js clears a claim's. */
+const markKey = () => `quorumscope.bookmark.${location.pathname}`;
+const REST_KEY = 'quorumscope.rested';
 
 /**
  * A position in a story, with all that is needed to cut that story again.
@@ -26,7 +28,7 @@ const [KEY, REST_KEY] = ['quorumscope.bookmark', 'quorumscope.rested'];
 
 export class Bookmark {
   /** @type {Mark|null} */
-  mark = inTab.readJson(KEY);
+  mark = inTab.readJson(markKey());
   /** The time to which the page before had come at rest. The room is told that only rarely. @type {{place: string, time: number}|null} */
   rested = inTab.readJson(REST_KEY);
 
@@ -78,11 +80,11 @@ export class Bookmark {
   /** @param {Partial<Mark>} fields */
   update(fields) {
     this.mark = /** @type {Mark} */ ({...this.mark, ...fields, place: this.place, life: this.ctx.store.room.life});
-    inTab.write(KEY, this.mark);
+    inTab.write(markKey(), this.mark);
   }
 
   clear() {
-    if (this.mark) inTab.write(KEY, null);
+    if (this.mark) inTab.write(markKey(), null);
     this.mark = null;
   }
 }
