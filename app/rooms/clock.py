@@ -73,7 +73,9 @@ class Clock:
             if not branch.private:
                 branch.serves_clients = self._has_clients_on(branch) or self._needs_real_time(branch)
                 branch.update_leaders()
-            if not branch.is_alone_with_leader and self.is_running(branch):
+            if branch.is_alone_with_leader:
+                branch.catch_up()  # the room's own commands
+            elif self.is_running(branch):
                 branch.due_seconds += wall_seconds
                 if branch.due_seconds >= least or not branch.private:
                     seconds, branch.due_seconds = branch.due_seconds, 0.0

@@ -348,8 +348,7 @@ def test_the_board_says_what_overtook_a_held_write(
     hold = "hold every StoreRequest * -> n3 on quorum"
     commands = ["request c1 put x 1 at n1", hold, "request c1 put x 2 at n1", "request c1 get x at n3"]
     for text in commands if reads else commands[:-1]:
-        room.command(text, None)
-        visitor.look_for(8)
+        visitor.watch_command(text)
     assert visitor.look_until(lambda: browser.draw(ask="copies")["n3"] == said, patience=30)
     assert browser.draw(ask="copies")["n2"].startswith("new")
 
@@ -358,8 +357,7 @@ def copies_after(browser: Browser, options: dict, *commands: str) -> dict:
     room = make_room(ClusterConfig(services=["quorum"], clients=2, options={"quorum": options}))
     visitor = Visitor(room, browser, "quorum")
     for text in commands:
-        room.command(text, None)
-        visitor.look_for(10)
+        visitor.watch_command(text)
     return browser.draw(ask="copies")
 
 

@@ -174,6 +174,13 @@ class Visitor(Person):
         """Only watch for so long."""
         self.look_until(lambda: False, seconds)
 
+    def watch_command(self, text: str) -> None:
+        """Watch the story of a command that somebody else gives."""
+        self.look_until(lambda: self.page.state == "resting", 1)
+        self.room.command(text, None)
+        self.look_for(1)
+        self.look_until(lambda: self.page.state == "resting" or self.page.is_over, 30)
+
     def look_until(self, is_there: Callable[[], bool], patience: float = 200) -> bool:
         """Look on until that is so, for so many seconds at most, and return whether it is."""
         end = self.seconds + patience

@@ -24,10 +24,11 @@ class Side {
     const states = this.pic.all.map(({s}) => s.states ?? {});
     return states.flatMap(Object.keys).map(txn => [...new Set(states.map(it => it[txn] ?? ''))].sort().join(''));
   }
-  /** The number of messages in the chain of causes that ends with an event. */
+  /** The number of messages in the chain of causes that ends with an event. A packet that has come early takes effect with the next. */
   hopsTo(event) {
     if (!event || event.time < this.began) return 0;
-    return Number(event.kind === 'deliver') + this.hopsTo(this.store.event(event.cause));
+    const early = this.applying('packet-early').findLast(({node, seq}) => node === event.node && seq < event.seq);
+    return Math.max(Number(event.kind === 'deliver') + this.hopsTo(this.store.event(event.cause)), this.hopsTo(early));
   }
 }
 
