@@ -145,7 +145,7 @@ test('the playhead ticks the narrator, and drawing a caption decides nothing', a
   assert.deepEqual([caption.words.textContent, narrator.stages.size], ['', 0]);
   playhead.resolve = () => shown;
   playhead.present(0);
-  assert.ok(narrator.isGreeting);
+  assert.ok(narrator.hasNewRemark);
   caption.draw(shown, {});
   assert.match(caption.words.textContent, /n1/);
 });
@@ -193,12 +193,12 @@ test('a welcome is known once the viewer has acted', async () => {
 test('a story has to wait for any remark, but only for its first reading', async () => {
   const {ctx, at, stay} = await narrating([]);
   at(head, PLAYING);
-  assert.ok(ctx.narrator.isGreeting);
+  assert.ok(ctx.narrator.hasNewRemark);
   stay(10_000, head, PLAYING);
-  assert.ok(!ctx.narrator.isGreeting);
+  assert.ok(!ctx.narrator.hasNewRemark);
   stay(10_000, head, {playing: true, view: ISOLATED});
   assert.match(at(head, PLAYING), /leads term 1/);
-  assert.ok(!ctx.narrator.isGreeting);
+  assert.ok(!ctx.narrator.hasNewRemark);
 });
 
 test('while the page waits, its last sentence stays, and no remark takes an empty caption', async () => {
@@ -251,7 +251,7 @@ test('a scenario opens with the sentence with which its story begins, and that s
   const {ctx, stay} = await narrating(events, {scenario: 'x'});
   ctx.store.you = {role: 'driver'};
   assert.equal(stay(100, events[1], {playing: true, time: 0}), 'Five servers start.');
-  assert.ok(!ctx.narrator.isGreeting);
+  assert.ok(!ctx.narrator.hasNewRemark);
 });
 
 test('event by event, a sentence is read however fast time runs, and the weightiest news follows', async () => {

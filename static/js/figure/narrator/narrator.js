@@ -1,7 +1,7 @@
 /**
  * The narrator of a page finds the words under each stage: a story's sentence (figure/story), or else a remark (remarks.js).
  * Lessons and a class's lecture draw their own sentences instead. The playhead ticks it first. It does not move the picture,
- * but a story that begins by itself waits for a remark (`isGreeting`), and so does a viewer's picture (figure/story/rests.js).
+ * but a story that begins by itself waits for a remark (`hasNewRemark`), and so does a viewer's picture (figure/story/rests.js).
  */
 
 import {isChangedClaim} from '../../core/claims.js';
@@ -110,7 +110,7 @@ export class Narrator {
   }
 
   /** Whether a remark is being read for the first time. */
-  get isGreeting() {
+  get hasNewRemark() {
     return [...this.stages.values()].some(({remarks}) => remarks.isNew);
   }
 

@@ -101,7 +101,7 @@ export class Lookout {
   get mayStart() {
     const {playhead, narrator, store} = this.ctx;
     const isWatched = playhead.following && playhead.playing && !document.hidden && !store.transport.rests;
-    return isWatched && playhead.time >= store.now && (this.expectsStory || !narrator?.isGreeting);
+    return isWatched && playhead.time >= store.now && (this.expectsStory || !narrator?.hasNewRemark);
   }
 
   /** Whether a command without a story of its own has just ended the last look-ahead. What follows from it comes next. The room
