@@ -37,7 +37,7 @@ export function poseOnScreen(ctx) {
 
 /** All that was done, wherever Back has left the picture; but marks in the past replace what came after them.
  * @param {Ctx} ctx @returns {Experiment} */
-export function experimentOnScreen(ctx) {
+function experimentOnScreen(ctx) {
   const {playhead, store} = ctx;
   const pose = poseOnScreen(ctx);
   const {seq, time, live} = playhead.meant;
