@@ -33,9 +33,9 @@ export function letRun(desk) {
  * a line only if somebody is waiting to see an action's effect. @param {import('./lead.js').LeadView} view */
 export function pausedNote(view) {
   const {desk} = view;
-  const {i18n, store} = desk.ctx;
+  const {i18n, store, playhead} = desk.ctx;
   const {clip, everybody, question} = desk.model;
-  const isLive = everybody.cluster && !everybody.waits && !clip && !desk.showsOwnCluster;
+  const isLive = everybody.cluster && !everybody.waits && !clip && !desk.showsOwnCluster && !playhead.activity.isWaiting;
   if (!isLive || store.transport.playing || question?.predicts || !(view.isQuiet || everybody.driver)) return nothing;
   const isPolling = question && question.phase !== 'revealed';
   if (isPolling && !everybody.driver && !store.transport.story?.holds) return nothing;
