@@ -320,10 +320,10 @@ export class LeadView {
     const dismiss = async () => {
       const {isPredicting} = model;
       await this.press('dismiss');
-      if (isPredicting && this.predicting?.isOffered) ctx.actions.run('story.go');
+      if (isPredicting && this.predicting?.isOffered) await ctx.actions.runNow('story.go');
     };
     return model.lead.lecture?.isAside && this.nextLabel !== 'class.ask.dismiss'
-      ? this.button('class.ask.dismiss', dismiss)
+      ? this.button('class.ask.dismiss', () => this.desk.during(dismiss))
       : nothing;
   }
 
