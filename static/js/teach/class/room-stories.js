@@ -17,8 +17,9 @@ export function startStories(desk) {
     branch = store.branch;
     if (store.transport.story || loggedActions(store).length) return;
     desk.during(async () => {
+      const starting = store.isLed && letRun(desk); // a led branch stands even so, which saves a round trip
       await playhead.roomPlayer?.ask('upcoming');
-      if (playhead.roomPlayer?.hasOwnStory) await letRun(desk);
+      await (starting || (playhead.roomPlayer?.hasOwnStory && letRun(desk)));
     });
   };
   const start = async () => {
