@@ -64,16 +64,18 @@ export class Narrator {
     const {playhead, story} = this.ctx;
     const {isWaiting} = playhead.activity;
     if (isWaiting && last.parts.length) return last;
-    const told = story?.events ? undefined : (this.question(remarks) ?? this.sentence(remarks, last));
+    const told = story?.events ? undefined : (this.question(remarks, last) ?? this.sentence(remarks, last));
     if (!told && isWaiting) return SILENCE;
     if (!told && story?.policy?.mayRemark() !== false) return remarks.speak();
     remarks.giveWay();
     return told ?? SILENCE;
   }
 
-  /** What the marks ask. @param {RemarkPlayer} remarks @returns {Speech|undefined} */
-  question({moment}) {
-    const parts = this.readMarks?.(moment.view);
+  /** What the marks ask. They can come before the module that words them.
+   * @param {RemarkPlayer} remarks @param {Speech} last @returns {Speech|undefined} */
+  question({moment}, last) {
+    if (!this.readMarks) return this.ctx.playhead.arrangement?.length && last.kind === 'beat' ? last : undefined;
+    const parts = this.readMarks(moment.view);
     return parts ? {kind: 'beat', parts, source: ''} : undefined;
   }
 
