@@ -6,7 +6,7 @@ import {test} from 'node:test';
 import {BASE} from '../../static/js/core/base.js';
 import {claimEnd, wayBack} from '../../static/js/room/claims/ending.js';
 
-const LIVE = '/live?show=zookeeper';
+const LIVE = '/live?show=zab';
 const NEXT = {title: {en: 'Observers', zh: '观察者'}, path: '/show/zab-observers'};
 
 const page = (waysOn, store = {}) => ({

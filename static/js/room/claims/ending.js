@@ -2,7 +2,6 @@
 
 import {BASE} from '../../core/base.js';
 import {claimOnStage, followsScript} from '../../core/claims.js';
-import {liveServiceOf} from '../controls/servers.js';
 
 /** @import {Ctx} from '../../types.js' */
 /** What a claim's page knows of them (`ways_on` in app/web/show_me.py). The paths lack the site's prefix.
@@ -11,10 +10,10 @@ import {liveServiceOf} from '../controls/servers.js';
 /** Returns the address of the live cluster at the tab of the claim on stage. Returns '' without a claim, and in a class,
  * whose teacher leads back by the header's tabs. @param {Ctx} ctx */
 export function wayBack(ctx) {
-  const {store, showing, waysOn} = ctx;
+  const {store, showing, lens, waysOn} = ctx;
   if (!claimOnStage(store) || store.people.inClass) return '';
   if (waysOn) return BASE + waysOn.live;
-  return `${BASE}/live?show=${liveServiceOf(ctx)}${showing.picture ? `&picture=${showing.picture}` : ''}`;
+  return `${BASE}/live?show=${lens.service}${showing.picture ? `&picture=${showing.picture}` : ''}`;
 }
 
 /** Returns what a claim offers after its last sentence, or undefined unless an unchanged claim is on stage outside a class.
