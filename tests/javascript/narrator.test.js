@@ -177,7 +177,7 @@ const crash = (seq, node) => ({seq, kind: 'crash', node, service: '', body: [], 
 function storyIn({playhead}, hasOwnStory = true) {
   const state = {name: 'playing', beats: [{narrations: {raft: {}}}]};
   const narrationOf = () => (player.words ? {from: 0, key: '', params: {}, words: {en: player.words}} : undefined);
-  const player = {words: '', state, hasOwnStory, session: {}, narrationOf};
+  const player = {words: '', state, hasOwnStory, session: {}, lookout: {}, narrationOf};
   playhead.roomPlayer = player;
   return player;
 }
