@@ -184,7 +184,11 @@ def test_quick_presses_of_next_stop_at_the_answer(enter):
     wait_to_hear(page, hands.next.inner_text())
     dress(page, (320, 568))
     assert hands.next.bounding_box()["height"] == 44
+    page.evaluate("() => { performance.now = () => 0 }")  # just after the last press
+    hands.next.press("Enter")
+    expect(page.locator(".notice")).to_have_text(TEXTS["story.why.changed"])
     expect(hands.caption).to_have_text(answer)
+    page.evaluate("delete performance.now")
     hands.next.click()
     expect(hands.caption).to_contain_text("nobody hears")
 
