@@ -124,7 +124,7 @@ def test_an_ephemeral_znode_survives_a_reload_and_goes_with_its_page(
     eventually(lambda: len(audience.viewers) == 2 and any(it.will for it in list(audience.viewers.values())))
     end_grace()
     assert "z1" in served.hub.rooms[room.id].tree.current.cluster.machines
-    page.get_by_role("button", name="/shop/mine").click()
+    page.locator("#panel").get_by_role("button", name="/shop/mine").click()
     expect(row(page, "/shop/mine")).to_have_attribute("aria-selected", "true")
     page.goto(f"{served.address}/healthz")
     end_grace()

@@ -62,7 +62,7 @@ async function judgeDetour(lesson, names, events) {
   const shown = {lens: lesson.lenses.of(names[0]), showing: {names, fetch() {}}};
   const ctx = {...lesson, ...shown, store: Object.assign(lesson.store.with(events), {transport: {speed: lesson.speed}, services: lesson.services})};
   const ahead = await send({type: 'ahead', ...horizonOf(ctx)});
-  const {plan, future} = await SOURCES.action({ctx}, {events: [events[0].seq, ctx.store.head], branch: 'b1', ahead}, () => true);
+  const {plan, future} = await SOURCES.action({ctx}, {events: [events[0].seq, ctx.store.head], branch: 'b1', tab: names.join(), ahead}, () => true);
   const last = Math.max(plan.end, ...Object.values(plan.stories).map(({beats}) => beats.at(-1).to));
   const store = ctx.store.with(future.events.filter(({time}) => time <= last));
   const [untrue, probed] = [[], {}];

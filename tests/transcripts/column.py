@@ -7,13 +7,16 @@ from tests.transcripts.tabs import Seen, Tab
 
 INDENT = "    "
 ABOUT_THE_LINE = [
-    sentence(key, {}) for key in ("stage.awaits.server", "stage.awaits.connection", "class.offline")
+    sentence(key, {})
+    for key in ("stage.awaits.server", "beat.awaits.result", "stage.awaits.connection", "class.offline")
 ]
 """These notices may come with a delay, and are left out."""
 
 
 def controls_of(seen: Seen) -> str:
-    """Return such as `[Go on] {will crash}`."""
+    """Return such as `[Go on] {will crash}`. That a page offers *Next* while it waits goes without saying."""
+    if seen.state == "waiting" and seen.button == sentence("story.next", {}):
+        return ""
     return " ".join(([f"[{seen.button}]"] if seen.button else []) + [f"{{{mark}}}" for mark in seen.marks])
 
 
@@ -32,6 +35,8 @@ class Column:
         self._repeats: set[str] = set()
         """Those that a reloaded page may show again, because it plays the sentence's movement again."""
         self._notices: list[str] = []
+        self._coming: list[str] = []
+        """Notices that have appeared while the page waits. They are written after the next sentence."""
         self._open_line: int | None = None
 
     @property
@@ -67,10 +72,10 @@ class Column:
             self._note_sentence(seen.sentence, seen.position)
         if not self._is_loading or not self.sentence:
             self._note_controls(controls_of(seen))
-        for notice in seen.notices:
-            if notice not in (*self._notices, *ABOUT_THE_LINE):
-                self.write(f"! {notice}")
+        self._coming += [it for it in seen.notices if it not in (*self._notices, *ABOUT_THE_LINE)]
         self._notices = seen.notices
+        while self._coming and seen.state != "waiting":
+            self.write(f"! {self._coming.pop(0)}")
         for error in tab.errors:
             if f"{INDENT}? {error}" not in self.lines:
                 self.write(f"? {error}")

@@ -12,8 +12,9 @@ const NOTICES = '.notice.shown, .page-notice, .k-line';
 /** What the style sheets hide of these. */
 const UNSEEN = [
   '.lesson-page .caption',
-  ':is(.taught, .narrated, .scripted-run, .detour-opens, .unconcluded:not(.predicting)) .stage-box > .caption',
+  ':is(.taught, .narrated, .scripted-run, .unconcluded:not(.predicting)) .stage-box > .caption',
   '.no-cluster .stage-area',
+  '[data-awaits-telling] :is(.stage-box, .invitations)',
   '.student-page:not(.exploring) .forward-button',
   '.projector-page .forward-button',
 ].join();
@@ -54,6 +55,7 @@ export function look() {
     position: positionOf(find(TRAIL)[0]),
     button: forward ? textOf(forward) : '',
     marks: find(MARKS).map(labelOf).filter(Boolean),
+    state: document.documentElement.dataset.state ?? '',
     notices: find(NOTICES).map(textOf).filter(Boolean),
   };
 }

@@ -30,6 +30,7 @@ class Seen:
     button: str = ""
     marks: list[str] = field(default_factory=list)
     notices: list[str] = field(default_factory=list)
+    state: str = ""
 
 
 class Tab:

@@ -2,17 +2,11 @@
 
 import pytest
 
-from tests.transcripts.expected_failures import DIFFERING, DIFFERS
 from tests.transcripts.play import FILES, WAYS, difference, play
 
-RUNS = [
-    pytest.param(name, way, marks=[DIFFERS] if way in DIFFERING.get(name, "").split() else [])
-    for name in FILES
-    for way in WAYS
-]
 
-
-@pytest.mark.parametrize(("name", "way"), RUNS)
+@pytest.mark.parametrize("way", WAYS)
+@pytest.mark.parametrize("name", FILES)
 def test_a_transcript_is_as_its_file_says(browsers, name, way):
     expected = FILES[name].read_text(encoding="utf-8")
     changes = difference(expected, play(expected, WAYS[way], browsers), way)

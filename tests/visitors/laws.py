@@ -109,7 +109,7 @@ class Laws:
             watch.well_since, watch.was_interrupted = now, True
         if tab.link.is_down or tab.link.is_stalled or not screen.is_online:
             watch.online_since = now
-        if not (tab.link.is_down or tab.link.is_stalled) or not screen.is_drawn:
+        if not (tab.link.is_down or _misses_something(tab)) or not screen.is_drawn:
             watch.cut_off_since = now
         if (screen.time, screen.caption) != (before.time, before.caption) or not screen.is_drawn:
             watch.still_since = now
@@ -272,3 +272,10 @@ class Laws:
             self.held = (branch.timeline.time, teller, world.now)
         if is_waiting and world.room.audience.class_driver is None:
             self._require(world.now - self.held[2] <= MAX_HOLD_SECONDS, None, "is held for too long")
+
+
+def _misses_something(tab: Tab) -> bool:
+    """A page that leads is sent nothing unasked, so it notices a stall only by its own requests."""
+    viewer = tab.link.viewer
+    leads = viewer is not None and viewer.id in tab.world.room.audience.branch_shown_to(viewer).leaders
+    return tab.link.is_stalled and (not leads or tab.link.has_requests)

@@ -103,6 +103,10 @@ class Link:
     def is_stalled(self) -> bool:
         return self.server.now < self.stalled_until
 
+    @property
+    def has_requests(self) -> bool:
+        return any('"ping"' not in (text or "") for _, (_, _, text) in self._up)
+
     def lose(self, seconds: float, unnoticed: float = 0) -> None:
         """Lose all that is on its way. The page learns of it at once, and the server after `unnoticed`."""
         now = self.server.now

@@ -42,3 +42,15 @@ export function linkOfRoom(room) {
   const kept = inTab.readJson(LINK_OF_ROOM);
   return kept?.room === room ? kept.link : null;
 }
+
+const POSITION = 'quorumscope.link-position';
+
+/** @param {string} room @param {number} index of the sentence at which its link's story is left */
+export const keepPosition = (room, index) => inTab.write(POSITION, {room, index});
+
+/** @param {string} room @returns {number} */
+export function takePosition(room) {
+  const kept = inTab.readJson(POSITION);
+  inTab.write(POSITION, null);
+  return kept?.room === room ? kept.index : 0;
+}

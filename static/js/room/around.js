@@ -268,17 +268,23 @@ function stories(ctx) {
 function hands(stage, ctx) {
   const {seat} = document.body.dataset;
   const isWanted = seat ? seat === 'lead' : !ctx.story?.waits && Boolean(document.getElementById('invitations'));
+  const load = () => import('./hands/controls.js').then(m => m.mountHands(ctx, stage));
   return new Later(
     ctx,
-    () => import('./hands/controls.js').then(m => m.mountHands(ctx, stage)),
+    () => waitIf(ctx, ctx.playhead.arrangement, load),
     () => isWanted,
   );
 }
 
+/** A page that opens while time stands waits for the parts that show that. @template T @param {Ctx} ctx
+ * @param {unknown} isNeeded @param {() => Promise<T>} load */
+const waitIf = ({playhead}, isNeeded, load) => (isNeeded ? playhead.activity.during(load) : load());
+
 /** From when time is first stopped or a lesson's question announces a fault, on every page that watches the room. @param {Stages} stage @param {Ctx} ctx */
 function plans(stage, ctx) {
   const load = () => import('./hands/plans.js').then(m => m.mountPlans(ctx, stage));
-  return new Later(ctx, load, () => Boolean(ctx.playhead.arrangement || ctx.direction?.planned?.length));
+  const loadInTime = () => waitIf(ctx, ctx.playhead.arrangement?.length, load);
+  return new Later(ctx, loadInTime, () => Boolean(ctx.playhead.arrangement || ctx.direction?.planned?.length));
 }
 
 /** From when *Ask me first* is first on. @param {Ctx} ctx */

@@ -31,7 +31,9 @@ export function offerToLead(ctx) {
   store.wantsLead = wantsLead(ctx);
   playhead.activity.beforePlayer = () => {
     if (!store.isLed) return 'following';
-    return store.transport.story || (isClaim(store) && !story?.led) ? 'waiting' : 'opening';
+    return store.transport.story || store.transport.arrangement || (isClaim(store) && !story?.led)
+      ? 'waiting'
+      : 'opening';
   };
   playhead.addView({everyFrame: true, draw});
   store.subscribe(what => what === 'people' && update());

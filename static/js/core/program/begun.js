@@ -82,17 +82,19 @@ export class BegunLine {
       return {};
     }
     if (!this.run || !this.begun?.news) return null;
-    if (message.type === 'start-over' && this.run.base) return this.startOver(this.run);
+    if (message.type === 'start-over' && this.run.base) return this.startOver(this.run, message);
     if (message.type === 'ahead') return this.lookAhead(this.run, message);
     return message.type === 'tell' ? this.followStory(message) : null;
   }
 
-  /** Nothing has been done to a run that is still a recording, so it only begins again. @param {Run} run */
-  startOver({view}) {
+  /** Nothing has been done to a run that is still a recording, so it only begins again.
+   * @param {Run} run @param {{ahead?: {services: string[], span: number}}} request */
+  startOver(run, {ahead}) {
+    const {view} = run;
     Object.assign(this, {next: view.seq, now: view.time, story: null, playing: true, isOver: false});
     this.tell(true);
     this.say({type: 'snapshot', branch: BRANCH, view, oldest: 1, now: this.now});
-    return {branch: BRANCH, seq: this.next};
+    return {branch: BRANCH, seq: this.next, ahead: ahead && this.lookAhead(run, ahead)};
   }
 
   /** @param {Run} run @param {{services: string[], span: number}} request */
@@ -290,7 +292,7 @@ export class BegunLine {
   firstMessages(owed) {
     const transport = (/** @type {string} */ id, /** @type {object} */ fields) => [{type: 'transport', id, ...fields}];
     const goesOn = this.playing || this.isOver;
-    const isSteered = owed.some(({type, action}) => type === 'transport' && action);
+    const isSteered = owed.some(({type, action}) => type === 'arrange' || (type === 'transport' && action));
     return [
       ...(goesOn ? [] : transport('begun-pause', {action: 'pause'})),
       ...(this.speed === this.begun?.speed ? [] : transport('begun-speed', {speed: this.speed})),

@@ -15,6 +15,7 @@ const REST_KEY = 'quorumscope.rested';
  * @typedef {object} Mark
  * @property {import('./types.js').Origin} origin
  * @property {import('./types.js').Beat[]} shown the beats so far
+ * @property {import('./types.js').Beat[]} [lead] those that lead up to the story, and are not cut from its origin
  * @property {number} count of all beats
  * @property {number} index of the beat on screen
  * @property {number} time on screen

@@ -1,6 +1,7 @@
 /** The look-aheads of a page that leads, between its stories: it rests on one, asks for the next in time, and notices when
  * something is about to happen by itself. */
 
+import {isClaim} from '../../core/claims.js';
 import {horizonOf} from '../../core/horizon.js';
 import {Future} from './future.js';
 
@@ -104,12 +105,14 @@ export class Lookout {
     return isWatched && playhead.time >= store.now && (this.expectsStory || !narrator?.hasNewRemark);
   }
 
-  /** Whether a command without a story of its own has just ended the last look-ahead. What follows from it comes next. The room
-   * ends a story before it sends the command's events. */
+  /** Whether a story is to be expected from the next look-ahead: a claim's, or that of a command which has ended the last one.
+   * The room ends a story before it sends the command's events. */
   get expectsStory() {
     const {store, playhead} = this.ctx;
     const {place, seq} = this.latest;
-    if (!this.tellsStories || place !== placeOf(this.ctx)) return false;
+    if (!this.tellsStories) return false;
+    if (isClaim(store) && !playhead.roomPlayer?.plan && store.actions.every(({left}) => left)) return true;
+    if (place !== placeOf(this.ctx)) return false;
     const hasCommand = store.history.range(seq + 1, store.head).some(({kind}) => kind === 'command');
     return hasCommand || playhead.roomPlayer?.session.name === 'telling';
   }
@@ -120,7 +123,7 @@ export class Lookout {
     const {ready} = this;
     if (!store.isLed || !playhead.following) return '';
     if (!isResting && !ready && !(this.mayAsk && (playhead.playing || !story?.led))) return '';
-    if (!isResting) return this.expectsStory ? 'due' : 'rest';
+    if (!isResting) return this.expectsStory || this.hasStoryIn(ready) ? 'due' : 'rest';
     if (this.isStoryDue) return this.mayStart && (ready || this.mayAsk) ? 'due' : '';
     return ready ? 'rest' : '';
   }

@@ -25,8 +25,8 @@ export class Reporter {
   /** @param {RoomPlayer} player */
   constructor(player) {
     this.player = player;
-    /** The virtual time that the room was last told, and the wall time of that message. */
-    this.last = {time: 0, wall: 0};
+    /** The moment that the room was last told, and the wall time of that message. */
+    this.last = {branch: '', time: 0, wall: 0};
     /** How many messages that begin, change or end a story are on their way. */
     this.unanswered = 0;
     player.ctx.connection.intercept = (message, send) => this.intercept(message, send);
@@ -88,9 +88,15 @@ export class Reporter {
     }
     const [until, {future}] = [Math.floor(playhead.time), store];
     if (!future || !store.isLed || !playhead.following || until <= store.now || until === last.time) return;
-    this.last = {time: until, wall: player.now()};
+    this.last = {branch: store.branch, time: until, wall: player.now()};
     const report = {steps: [], count: 0, seconds: 1, keep: true, after: future.seq, until};
     this.send(report, () => {}).catch(() => {}); // a command has overtaken it, or the next one repeats it
+  }
+
+  /** The time at which a led room stands once it has heard all. */
+  get roomTime() {
+    const {branch, now} = this.player.ctx.store;
+    return Math.max(now, this.last.branch === branch ? this.last.time : 0);
   }
 
   /** Whether the room has to keep up with a page at rest: for other viewers, for the panels of *Details*, or for what happens there. */
@@ -116,8 +122,9 @@ export class Reporter {
     const {id} = player.session;
     const shown = state.beats.slice(0, furthest + 1);
     const position = {index, time, hasGoneBack, isBack: state.isBack};
-    bookmark.update({origin: plan?.origin, shown, count, ...position, hasEnded: !fields.seconds});
-    this.last = {time, wall: player.now()};
+    const lead = plan?.beats.slice(0, plan.opening ?? 0);
+    bookmark.update({origin: plan?.origin, shown, lead, count, ...position, hasEnded: !fields.seconds});
+    this.last = {branch: player.ctx.store.branch, time, wall: player.now()};
     this.send({...fields, count, after: plan?.origin.after ?? 0, until: time}, retry).then(
       isAccepted => isAccepted && this.confirm(id),
       error => player.dispatch({type: 'failed', id, isOffline: error.code === 'offline'}),
@@ -143,7 +150,12 @@ export class Reporter {
       return true;
     } catch (/** @type {any} */ error) {
       if (error.code !== 'too-fast') throw error;
-      player.ctx.playhead.later(() => player.session.id === id && retry(), RETRY_MS);
+      this.unanswered += weight;
+      player.ctx.playhead.later(() => {
+        this.unanswered -= weight;
+        const isEndOwed = !fields.seconds && !player.hasOwnStory && !player.ctx.playhead.activity.isWaiting;
+        if (player.session.id === id || isEndOwed) retry();
+      }, RETRY_MS);
       return false;
     } finally {
       this.unanswered -= weight;

@@ -417,7 +417,7 @@ export class RoomPlayer extends StagePlayer {
    * @param {import('./types.js').Origin} origin @param {number} time */
   reopen(origin, time) {
     const position = {index: 0, time, hasGoneBack: false, isBack: false};
-    this.bookmark.update({origin, shown: [], count: 1, ...position, hasEnded: false});
+    this.bookmark.update({origin, shown: [], lead: [], count: 1, ...position, hasEnded: false});
     this.ask('resume');
   }
 
@@ -439,6 +439,14 @@ export class RoomPlayer extends StagePlayer {
   /** Plays beats from the past on this page alone. A story that this page leads waits meanwhile. @param {Beat[]} beats */
   replay(beats) {
     replay(this.ctx, beats);
+  }
+
+  /** Takes back the heartbeats that only this page has played, for a press that is aimed at no moment. Its story is then the same
+   * however long the visitor has looked. */
+  rewindRest() {
+    const {playhead} = this.ctx;
+    const isAtRest = this.session.name === 'resting' && playhead.following && playhead.playing;
+    if (isAtRest && !this.reporter.isRoomNeeded) playhead.time = Math.min(playhead.time, this.reporter.roomTime);
   }
 
   /** Takes the room to the first moment at which a condition holds. A command or `cancel` must follow.

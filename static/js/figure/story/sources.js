@@ -206,7 +206,7 @@ async function resume(player, _, isWanted) {
   const {store, showing} = ctx;
   const left = bookmark.interrupted;
   if (!left) return NOTHING;
-  const {origin, shown, count, index, time} = left;
+  const {origin, shown, lead = [], count, index, time} = left;
   /** @type {Answer} */ const ended = index === count - 1 ? NOTHING : {outcome: 'lost'};
   if (left.place !== bookmark.place || (left.life && left.life !== store.room.life)) return ended;
   if (store.transport.story?.behind) return (await resumeBehind(player, left, isWanted)) ?? ended;
@@ -223,14 +223,14 @@ async function resume(player, _, isWanted) {
   const isOfClaim = isClaim(store) && !origin.since && !origin.actions.length;
   const claim = isOfClaim && (await import('./claim.js')).claimPlan(ctx, origin, future);
   const cut = claim || planByTurns(ctx, origin, future, shown[0]);
-  const unshown = cut.beats.slice(Math.max(0, cut.beats.length + shown.length - count));
-  const beats = shown.length ? [...shown, ...unshown] : cut.beats;
+  const all = [...lead, ...cut.beats];
+  const beats = shown.length ? [...shown, ...all.slice(Math.max(0, all.length + shown.length - count))] : all;
   // A room that has let go of the story has run on for other viewers. They get the first beat that is not over.
   const now = isHeld || left.hasEnded || player.isUnknownToRoom ? time : Math.max(time, store.now);
   const first = beats.findIndex((beat, i) => i >= index && endOf(beat) >= now);
   if (first < 0) return ended;
   const position = {index: first, elapsedMs: msUntil(beats[first], now), left: now === time ? left : undefined};
-  return {outcome: 'telling', plan: {...cut, beats}, future, ...position};
+  return {outcome: 'telling', plan: {...cut, beats, opening: lead.length}, future, ...position};
 }
 
 /** The same for a story that the room has outrun. If it was cut from a look-ahead, a real client has come meanwhile and may have

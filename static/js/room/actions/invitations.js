@@ -199,6 +199,7 @@ async function give(ctx, lens, invitation) {
   if (mayAct(ctx) !== true) await branchOff(ctx);
   if (ctx.hands?.marks.length) await ctx.hands.goOn();
   finishOpenStory(ctx, lens, invitation);
+  ctx.playhead.roomPlayer?.rewindRest();
   const seen = seenMoment(ctx);
   const readiness = await untilReady(ctx, lens, invitation);
   if (readiness === 'never') return;

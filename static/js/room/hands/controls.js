@@ -147,7 +147,8 @@ export async function mountHands(ctx, stages) {
   const earlier = !experiment && linkOfRoom(ctx.store.room.id);
   if (earlier) import('./link.js').then(m => m.keepHeading(ctx, earlier)).catch(() => {}); // it works without a heading
   // Without its module, the link still opens its last moment.
-  const telling = experiment && import('./link.js').then(m => m.tellLink(ctx, experiment));
+  const telling =
+    experiment && ctx.playhead.activity.during(() => import('./link.js').then(m => m.tellLink(ctx, experiment)));
   Promise.allSettled([telling]).then(() => {
     if (!('awaitsTelling' in document.documentElement.dataset)) return;
     delete document.documentElement.dataset.awaitsTelling;

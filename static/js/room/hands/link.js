@@ -8,7 +8,7 @@
  */
 
 import {unpackExperiment} from '../../core/experiment-link.js';
-import {keepLinkOfRoom, keepRoomOfLink} from '../../core/handover.js';
+import {keepLinkOfRoom, keepPosition, keepRoomOfLink, takePosition} from '../../core/handover.js';
 import {unpackJournal} from '../../core/link.js';
 import {tryStyles} from '../../core/styles.js';
 import {answerIn, endOf} from '../../figure/story/motion.js';
@@ -91,6 +91,12 @@ export class Linked {
     return Boolean(this.last) && this.ctx.playhead.player?.beat === this.last;
   }
 
+  /** That of the beat on screen, if the link is being told; or 0. */
+  get index() {
+    const {localPlayer} = this.ctx.playhead;
+    return localPlayer && localPlayer.state.beats.at(-1) === this.last ? localPlayer.index : 0;
+  }
+
   /** Whether the picture leads up to a question, and so must not count towards its answer. */
   get isQuestionComing() {
     return Boolean(this.comingPose || this.ctx.playhead.arrangement?.length || this.beatsPastVote);
@@ -142,8 +148,8 @@ export class Linked {
     return this.tell(actions, pose).catch(error => ctx.actions.notice(ctx.actions.explain(error)));
   }
 
-  /** @param {LoggedAction[]} actions @param {LoggedAction|null} pose */
-  async tell(actions, pose) {
+  /** @param {LoggedAction[]} actions @param {LoggedAction|null} pose @param {number} [left] the index of the beat at which a reload has left it */
+  async tell(actions, pose, left = 0) {
     const {ctx} = this;
     const {playhead, connection, showing, i18n} = ctx;
     const shown = tabOnScreen(ctx);
@@ -161,11 +167,12 @@ export class Linked {
     this.vote = pose ? null : voteIn(ctx, beats, actions.at(-1));
     if (this.vote) this.vote.beat.waits = true;
     if (last && !pose) await holdRoom(ctx, last, Math.max(...beats.map(endOf)));
-    await turnTo(ctx, telling.get(beats[0]) ?? shown);
+    const index = left < beats.length ? left : 0;
+    await turnTo(ctx, telling.get(beats[index]) ?? shown);
     if (last && !pose) last.waits = true; // the answer stays until the reader acts
     const onEnd = () => void (isSameTab(showing, telling.get(last)) && turnTo(ctx, shown));
     const onFinish = () => void (pose || ctx.actions.notice(i18n.t('hands.link.yours')));
-    if (last) playTelling(ctx, telling, {onEnd}, onFinish);
+    if (last) playTelling(ctx, telling, {onEnd, index}, onFinish);
     else playhead.follow();
     this.afterwards(own, actions, pose).catch(error => ctx.actions.notice(ctx.actions.explain(error)));
   }
@@ -202,6 +209,8 @@ async function read({kind, packed, actions}) {
 function addLinked(ctx, link, shared) {
   const linked = (ctx.linked = new Linked(ctx, link, shared));
   ctx.playhead.addView(linked);
+  const keep = () => keepPosition(ctx.store.room.id, linked.index);
+  addEventListener('pagehide', keep, {signal: ctx.signal});
   addEventListener('hashchange', () => location.reload(), {signal: ctx.signal}); // another link was pasted
   return linked;
 }
@@ -229,7 +238,7 @@ export async function tellLink(ctx, link) {
     await showing.fetch([...names]);
     await adoptActions(ctx, actions);
     keepLinkOfRoom(store.room.id, link);
-    await addLinked(ctx, link, {...shared, actions}).tell(actions, shared.pose);
+    await addLinked(ctx, link, {...shared, actions}).tell(actions, shared.pose, takePosition(store.room.id));
     if (actions.length < shared.actions.length) ctx.actions.notice(i18n.t('hands.link.trimmed'));
   } catch {
     turnTo(ctx, shown);
