@@ -182,10 +182,9 @@ export class Painter {
   messages() {
     const {c} = this;
     c.lineCap = 'round';
-    for (const [style, group] of groupBy(
-      this.drawn,
-      d => `${d.line.look.color}${d.dim ? '~' : ''}${d.line.look.reply ? '-' : ''}`,
-    )) {
+    const styles = this.drawn.map(({line: {look}, dim}) => `${look.color}${dim ? '~' : ''}${look.reply ? '-' : ''}`);
+    for (const style of new Set(styles)) {
+      const group = this.drawn.filter((_, i) => styles[i] === style);
       const colour = style.replace(/[~-]/g, '');
       c.strokeStyle = familyLine(colour);
       c.globalAlpha = style.includes('~') ? 0.35 : style.includes('-') ? 0.62 : 0.95;
@@ -262,19 +261,6 @@ export class Painter {
 
 /** @param {string} name */
 const shortName = name => (name.length > 5 ? `${name.slice(0, 4)}…` : name);
-
-/** @template T @param {T[]} items @param {(item: T) => string} key @returns {Map<string, T[]>} */
-function groupBy(items, key) {
-  /** @type {Map<string, T[]>} */
-  const groups = new Map();
-  for (const item of items) {
-    const k = key(item);
-    const group = groups.get(k);
-    if (group) group.push(item);
-    else groups.set(k, [item]);
-  }
-  return groups;
-}
 
 /** @param {CanvasRenderingContext2D} c @param {string} colour @param {number} width */
 function line(c, colour, width) {
