@@ -20,9 +20,9 @@ import {quantileIn} from './distributions.js';
 export const BLOCK = 10_000;
 
 export class Wars {
-  /** @param {Model|Model[]} model one for all replicas, or one for each @param {number} [seed] */
+  /** @param {Model} model @param {number} [seed] */
   constructor(model, seed = 1) {
-    this.models = [model].flat();
+    this.model = model;
     this.seed = seed;
     /** @type {Map<string, Float32Array>} */
     this.kept = new Map();
@@ -35,7 +35,7 @@ export class Wars {
     let found = this.kept.get(name);
     if (!found) {
       found = new Float32Array(BLOCK);
-      fill((this.models[replica] ?? this.models[0])[leg], new Chance(`${this.seed}/${name}`), found);
+      fill(this.model[leg], new Chance(`${this.seed}/${name}`), found);
       this.kept.set(name, found);
     }
     return found;
@@ -53,7 +53,7 @@ export class Wars {
     const columns = (/** @type {'w'|'a'|'r'|'s'} */ leg) =>
       Array.from({length: n}, (_, i) => this.column(leg, i, block));
     const [W, A, R, S] = [columns('w'), columns('a'), columns('r'), columns('s')];
-    const [{far}] = this.models;
+    const {far} = this.model;
     const [writers, readers] = far ? [this.sites('writer', n, block), this.sites('reader', n, block)] : [];
     const acked = this.scratch.subarray(0, n);
     const answered = this.scratch.subarray(n, 2 * n);
@@ -131,9 +131,7 @@ export function summary(all, count) {
     within: Math.max(0, percentile(fresh, 99.9)),
     /** The probability of a fresh read at once. */
     atOnce: share(fresh, 0),
-    curve: curve(fresh, 99.95),
-    /** The same up to where 99 % are: where a few samples already tell something. */
-    start: curve(fresh, 99),
+    curve: curve(fresh),
     /** The 99.9th percentiles, and how sure they are. */
     tails: {read: tail(reads), write: tail(writes), t: tail(fresh)},
   };
@@ -163,9 +161,9 @@ export function percentile(sorted, percent) {
 /** Which share of the trials is fresh `t` after the write. @param {Float32Array} sorted @param {number} t */
 export const share = (sorted, t) => countWhile(sorted, time => time <= t) / sorted.length;
 
-/** The share of fresh reads, from at once until so many are; `[t, share]`. @param {Float32Array} sorted @param {number} percent */
-function curve(sorted, percent) {
-  const end = nextRoundNumber(Math.max(percentile(sorted, percent), 1) * 1.1);
+/** The share of fresh reads, from at once until 99.95 % are; `[t, share]`. @param {Float32Array} sorted */
+function curve(sorted) {
+  const end = nextRoundNumber(Math.max(percentile(sorted, 99.95), 1) * 1.1);
   return Array.from({length: 121}, (_, i) => [(end * i) / 120, share(sorted, (end * i) / 120)]);
 }
 

@@ -4,7 +4,7 @@ import {readDistribution} from './distributions.js';
 import {BLOCK, Wars, outcomes, summary} from './wars.js';
 
 /** @typedef {import('./distributions.js').Fit} Fit */
-/** @typedef {{id: number, fit: Fit|Fit[], n: number, w: number, r: number, trials: number, seed?: number, steps?: number[]}} Question */
+/** @typedef {{id: number, fit: Fit, n: number, w: number, r: number, trials: number, seed?: number, steps?: number[]}} Question */
 
 /** After so many trials there is an answer; the last is after all of them. */
 const STEPS = [BLOCK];
@@ -20,14 +20,8 @@ let all = outcomes(0);
 function warsOf({fit, seed = 1}) {
   const key = JSON.stringify([fit, seed]);
   if (last?.key !== key) {
-    const models = [fit].flat().map(({w, a, r, s, far}) => ({
-      w: readDistribution(w),
-      a: readDistribution(a),
-      r: readDistribution(r),
-      s: readDistribution(s),
-      far,
-    }));
-    last = {key, wars: new Wars(models, seed)};
+    const [w, a, r, s] = [fit.w, fit.a, fit.r, fit.s].map(readDistribution);
+    last = {key, wars: new Wars({w, a, r, s, far: fit.far}, seed)};
   }
   return last.wars;
 }
