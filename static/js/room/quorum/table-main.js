@@ -48,12 +48,13 @@ async function run() {
     const {fit = '', w, r} = row.dataset;
     const delays = FITS[fit] ?? {...FITS.ymmr, w: row.dataset.write ?? ''};
     say(i, total);
-    await trials.lastAnswer(
-      {fit: delays, n: 3, w: Number(w), r: Number(r), trials: TRIALS, steps: STEPS, seed: SEED},
-      summary => {
+    const question = {fit: delays, n: 3, w: Number(w), r: Number(r), trials: TRIALS, steps: STEPS, seed: SEED};
+    await new Promise(resolve =>
+      trials.ask(question, (summary, done) => {
         found.set(row, summary);
         show(row);
-      },
+        if (done) resolve(null);
+      }),
     );
   }
   say(total, total);

@@ -20,16 +20,6 @@ export class Trials {
     this.worker.postMessage({...question, id: ++this.id});
   }
 
-  /** The last answer alone. @param {Question} question @param {(summary: Summary) => void} [meanwhile] @returns {Promise<Summary>} */
-  lastAnswer(question, meanwhile = () => {}) {
-    return new Promise(resolve => {
-      this.ask(question, (summary, done) => {
-        meanwhile(summary);
-        if (done) resolve(summary);
-      });
-    });
-  }
-
   /** What was asked is not wanted any more. */
   forget() {
     this.id++;
