@@ -85,17 +85,13 @@ export function fromLink(said) {
   const wrong = new Map();
   for (const name of NAMES) {
     const text = said.get(name);
-    if (text === null) {
-      if ((name === 'w' || name === 'r') && settings[name] > settings.n) settings[name] = settings.n;
-      continue;
-    }
     try {
-      Object.assign(settings, {[name]: parseValue(name, text, settings)});
+      if (text !== null) Object.assign(settings, {[name]: parseValue(name, text, settings)});
     } catch (error) {
       if (!(error instanceof Unreadable)) throw error;
       wrong.set(name, error);
-      if (name === 'w' || name === 'r') settings[name] = Math.min(settings[name], settings.n);
     }
+    if (name === 'w' || name === 'r') settings[name] = Math.min(settings[name], settings.n);
   }
   return {settings, wrong};
 }
