@@ -140,7 +140,7 @@ export class Forms {
       case 'rename':
         return html`${this.field('name', t('zk.form.to'), 'text')}<p class="p-aside">${t('zk.form.atomic')} ${t('zk.form.ephemerals')}</p>`;
       case 'watch':
-        return this.watchKinds(form);
+        return html`<fieldset class="z-kinds">${this.kindChoice(form, Object.keys(WATCH_REQUESTS), kind => t(`zk.watch.${kind}`))}<p class="p-aside">${t(`zk.watch.${form.fields.kind}.text`)}</p></fieldset>`;
       case 'acl':
         return this.aclFields(form);
       case 'import':
@@ -195,22 +195,18 @@ export class Forms {
   kinds(form) {
     const {t} = this;
     const {fields} = form;
-    return html`<fieldset class="z-kinds"><legend>${t('zk.form.kind')}</legend>${Object.keys(FLAGS).map(
-      kind => html`<label><input type="radio" name="kind"
-        value=${kind} .checked=${fields.kind === kind} @change=${this.set('kind')}> ${t(`zk.kind.${kind}`)}</label>`,
-    )}
+    return html`<fieldset class="z-kinds">${this.kindChoice(form, Object.keys(FLAGS), kind => t(`zk.kind.${kind}`))}
       ${fields.kind === 'container' ? nothing : html`<label><input type="checkbox" .checked=${fields.sequential} @change=${this.set('sequential')}> ${t('zk.kind.sequential')}</label>`}
       ${fields.kind === 'ttl' ? this.field('ttl', t('zk.form.ttl'), 'number') : nothing}
       <p class="p-aside">${t(`zk.kind.${fields.kind}.text`)}</p></fieldset>`;
   }
 
-  /** @param {Form} form */
-  watchKinds({fields}) {
-    const {t} = this;
-    return html`<fieldset class="z-kinds"><legend>${t('zk.form.kind')}</legend>${Object.keys(WATCH_REQUESTS).map(
+  /** @param {Form} form @param {string[]} kinds @param {(kind: string) => string} label */
+  kindChoice({fields}, kinds, label) {
+    return html`<legend>${this.t('zk.form.kind')}</legend>${kinds.map(
       kind => html`<label><input type="radio" name="kind" value=${kind} .checked=${fields.kind === kind}
-        @change=${this.set('kind')}> ${t(`zk.watch.${kind}`)}</label>`,
-    )}<p class="p-aside">${t(`zk.watch.${fields.kind}.text`)}</p></fieldset>`;
+        @change=${this.set('kind')}> ${label(kind)}</label>`,
+    )}`;
   }
 
   /** @param {Form} form */
@@ -260,24 +256,20 @@ export class Forms {
   /** @param {Form} form */
   aclFields(form) {
     const {t} = this;
-    const change = (/** @type {any} */ entry, /** @type {string} */ name) => (/** @type {any} */ e) => {
-      entry[name] = e.target.value;
-      if (name === 'scheme')
-        entry.id = {world: 'anyone', auth: '', ip: '127.0.0.1', digest: ''}[/** @type {string} */ (entry.scheme)];
+    /** A listener that changes the list, and draws it again. @param {(e: any) => unknown} act */
+    const edit = act => (/** @type {Event} */ e) => {
+      act(e);
       this.explorer.again();
     };
-    const flip = (/** @type {any} */ entry, /** @type {number} */ bit) => () => {
-      entry.perms ^= bit;
-      this.explorer.again();
-    };
-    const remove = (/** @type {any} */ entry) => () => {
-      form.acl = form.acl.filter(a => a !== entry);
-      this.explorer.again();
-    };
-    const add = () => {
-      form.acl = [...form.acl, {perms: 1, scheme: 'world', id: 'anyone'}];
-      this.explorer.again();
-    };
+    const change = (/** @type {any} */ entry, /** @type {string} */ name) =>
+      edit(e => {
+        entry[name] = e.target.value;
+        if (name === 'scheme')
+          entry.id = {world: 'anyone', auth: '', ip: '127.0.0.1', digest: ''}[/** @type {string} */ (entry.scheme)];
+      });
+    const flip = (/** @type {any} */ entry, /** @type {number} */ bit) => edit(() => (entry.perms ^= bit));
+    const remove = (/** @type {any} */ entry) => edit(() => (form.acl = form.acl.filter(a => a !== entry)));
+    const add = edit(() => (form.acl = [...form.acl, {perms: 1, scheme: 'world', id: 'anyone'}]));
     return html`${form.acl.map(
       entry => html`<fieldset class="z-entry"><legend>${aclSentence(t, entry)}</legend>
         <button type="button" class="quiet plain z-remove" aria-label=${t('zk.acl.remove')} title=${t('zk.acl.remove')} @click=${remove(entry)}>✕</button>
@@ -343,10 +335,6 @@ export class Forms {
   async operation(form) {
     const {id, path, fields} = form;
     const {t} = this;
-    const at = (/** @type {string} */ to) => {
-      if (!to.startsWith('/') || (to.length > 1 && to.endsWith('/'))) throw new Error(t('zk.form.badpath'));
-      return to;
-    };
     const stat = id in GUARDED_BY ? await this.checkedStat(form) : null;
     if (id === 'edit') return {op: 'setData', path, data: this.data(form), version: stat.version};
     if (id === 'create') {
@@ -369,7 +357,8 @@ export class Forms {
     const versionOf = (/** @type {any} */ row) => (id === 'rename' ? row.version : -1);
     const removals = rows.map(row => ({op: 'delete', path: row.path, version: versionOf(row)})).reverse();
     if (id === 'deleteall') return {op: 'multi', operations: removals};
-    const to = at(fields.name);
+    const to = fields.name;
+    if (!to.startsWith('/') || (to.length > 1 && to.endsWith('/'))) throw new Error(t('zk.form.badpath'));
     this.checkWhole(rows);
     if (to === path || to.startsWith(`${path}/`)) throw new Error(t('zk.form.inside'));
     const creations = rows.map(row =>
