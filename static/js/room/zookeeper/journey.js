@@ -153,13 +153,10 @@ class Walk {
   /** @param {Event} e */
   arrives(e) {
     const {journey, store} = this;
-    const {id, src, type} = bodyOf.deliver(e);
-    const rules = e.why.map(([rule]) => rule);
-    if (type === 'Call' && e.node === journey.server && src === journey.client) {
-      const took = rules.filter(rule => TAKES.includes(rule));
-      if (journey.messages.has(id) && took.length) this.stop('takes', e, took);
-    }
+    const {id, type} = bodyOf.deliver(e);
     if (!journey.messages.has(id)) return;
+    const took = e.why.map(([rule]) => rule).filter(rule => TAKES.includes(rule));
+    if (type === 'Call' && took.length) this.stop('takes', e, took);
     if (type === 'WatchedEvent') this.stop('told', e, ['event']);
     if (type !== 'Reply') return;
     journey.error = fieldsOf(store, id)?.error ?? null;

@@ -164,11 +164,7 @@ class JourneyView {
         request: operationText(this.journey?.operation),
       });
     const why = event ? i18n.why(event).filter(reason => stop.rules.includes(reason.rule)) : [];
-    const seen = new Set();
-    return why
-      .filter(reason => !seen.has(reason.text) && seen.add(reason.text))
-      .map(({text, data}) => withZxid(text, data))
-      .join(' ');
+    return [...new Set(why.map(({text, data}) => withZxid(text, data)))].join(' ');
   }
 
   /** @param {Shown} shown */
@@ -186,10 +182,9 @@ class JourneyView {
 
   /** @param {Shown} shown @param {number} n */
   step(shown, n) {
-    const stops = this.journey?.stops ?? [];
-    const at = stops.findLastIndex(stop => stop.seq <= shown.seq);
-    const seqs = stops.map(stop => stop.seq);
-    const to = n > 0 ? seqs.find(seq => seq > shown.seq) : seqs.filter(seq => seq < (seqs[at] ?? 0)).at(-1);
+    const seqs = this.journey?.stops.map(stop => stop.seq) ?? [];
+    const at = this.current(shown)?.seq ?? 0;
+    const to = n > 0 ? seqs.find(seq => seq > shown.seq) : seqs.findLast(seq => seq < at);
     if (to !== undefined) this.goToEvent(to);
   }
 
