@@ -25,8 +25,7 @@ export class Tabs {
     this.parts = Object.fromEntries(TABS.map(id => [id, this.make(id)]));
     this.list.addEventListener('keydown', (/** @type {KeyboardEvent} */ e) => this.tabKey(e));
     this.more.addEventListener('keydown', (/** @type {KeyboardEvent} */ e) => this.moreKey(e));
-    for (const type of ['pointerdown', 'keyup'])
-      document.addEventListener(type, e => (this.more.open &&= this.more.contains(e.target)), {signal: ctx.signal});
+    closeWhenLeft(this.more, ctx.signal);
     ctx.selection.subscribe(s => {
       if (s.tab && s.tab !== this.shown) this.show(s.tab);
     });
@@ -95,10 +94,6 @@ export class Tabs {
     const step = {ArrowDown: 1, ArrowUp: -1}[e.key];
     const entries = [...this.more.querySelectorAll('summary, button:not([hidden])')];
     if (step) neighbour(e, entries, e.target, step).focus();
-    if (e.key !== 'Escape') return;
-    e.stopPropagation();
-    this.more.open = false;
-    entries[0].focus();
   }
 
   /** The protocol's own tabs, then the node, the logs if it has any, its messages, and its code. */
@@ -127,6 +122,20 @@ export class Tabs {
     set(this.list, {'aria-label': i18n.t('stage.tabs')});
     set(this.close, {'aria-label': i18n.t('stage.close')});
   }
+}
+
+/** Closes it on Escape, and when a touch or the focus goes elsewhere. @param {HTMLElement} details @param {AbortSignal} [signal] */
+export function closeWhenLeft(details, signal) {
+  const close = (/** @type {Event} */ e) => {
+    if (!details.contains(/** @type {Node} */ (e.target))) details.removeAttribute('open');
+  };
+  for (const type of ['pointerdown', 'keyup']) document.addEventListener(type, close, {signal});
+  details.addEventListener('keydown', e => {
+    if (e.key !== 'Escape' || !details.hasAttribute('open')) return;
+    e.stopPropagation();
+    details.removeAttribute('open');
+    details.querySelector('summary')?.focus();
+  });
 }
 
 /** Handles an arrow key: the item before or after this one, in a circle.

@@ -8,6 +8,7 @@ import {isHere} from '../../core/server.js';
 import {foldInto, inHeader, mountFrame} from '../../pages/frame.js';
 import {LensTabs} from './lens-tabs.js';
 import {RoomMenu} from './room-menu.js';
+import {closeWhenLeft} from './topbar-tabs.js';
 
 /** @import {Changed, Ctx, I18n} from '../../types.js' */
 
@@ -207,20 +208,6 @@ export class TopBar {
   label(el, words) {
     set(el, {'aria-label': words, title: words});
   }
-}
-
-/** Closes it on Escape, and when a touch or the focus goes elsewhere. @param {HTMLElement} details @param {AbortSignal} [signal] */
-function closeWhenLeft(details, signal) {
-  const close = (/** @type {Event} */ e) => {
-    if (!details.contains(/** @type {Node} */ (e.target))) details.removeAttribute('open');
-  };
-  for (const type of ['pointerdown', 'keyup']) document.addEventListener(type, close, {signal});
-  details.addEventListener('keydown', e => {
-    if (e.key !== 'Escape' || !details.hasAttribute('open')) return;
-    e.stopPropagation();
-    details.removeAttribute('open');
-    details.querySelector('summary')?.focus();
-  });
 }
 
 /** A room's page comes with this link, and a screen reader may already stand on it. A lesson's has none. @param {HTMLElement} root */
