@@ -19,7 +19,7 @@ import {claimEnd} from '../claims/ending.js';
 import {Invitations} from '../views/invitations.js';
 import {dropUp} from './drop.js';
 import {comparisonWords, experimentsOf, viewsOf} from './experiments.js';
-import {mountServers} from './servers.js';
+import {Servers} from './servers.js';
 import {drawEntries} from './show-me.js';
 
 /** @import {Ctx, Shown} from '../../types.js' */
@@ -50,7 +50,7 @@ class Row {
   constructor(holder, ctx) {
     this.ctx = ctx;
     this.invitations = new Invitations(holder, ctx, true);
-    this.servers = mountServers(ctx);
+    this.servers = new Servers(ctx);
     this.trail = new Trail(ctx.i18n, ['back', 'marks'], () => ctx.actions.run('story.back'));
     this.forward = new Forward(ctx, id =>
       id.startsWith('invitation.') ? this.invitations.press(id) : ctx.actions.run(id),

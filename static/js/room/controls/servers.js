@@ -28,7 +28,7 @@ async function openSize(ctx, servers) {
   location.assign(url);
 }
 
-class Servers {
+export class Servers {
   /** @param {Ctx} ctx */
   constructor(ctx) {
     this.ctx = ctx;
@@ -66,8 +66,3 @@ class Servers {
     }
   }
 }
-
-/** Creates the *Servers* control. The caller (row.js) places its `root` element, and calls its `draw` whenever the
- * row's buttons are redrawn.
- * @param {Ctx} ctx */
-export const mountServers = ctx => new Servers(ctx);

@@ -16,7 +16,8 @@ const OF_SITE = ['2pc', '3pc', 'paxos', 'raft', WITH_TREE, 'quorum', 'multi-paxo
  * while it is shown, or while *Details* is on. */
 export const VARIANT = {service: 'multi-paxos', of: 'paxos'};
 
-/** Whether the room runs every protocol that the site's header links to. @param {Ctx} ctx */
+/** Whether the room runs every protocol that the site's header links to, so that its tabs replace those links.
+ * @param {Ctx} ctx */
 export const hasAllTabs = ({lenses}) => OF_SITE.every(name => lenses.names.includes(name));
 
 export class LensTabs {
@@ -27,16 +28,11 @@ export class LensTabs {
     this.drawn = '';
   }
 
-  /** Whether the room has a tab for every protocol, so that its tabs replace the header's links. */
-  get isWhole() {
-    return hasAllTabs(this.ctx);
-  }
-
   /** @returns {Tab[]} */
   tabs() {
     const {ctx} = this;
     const {names} = ctx.lenses;
-    return (this.isWhole ? [...new Set([...OF_SITE, ...names])] : names).flatMap(service => {
+    return (hasAllTabs(ctx) ? [...new Set([...OF_SITE, ...names])] : names).flatMap(service => {
       const tab = {service, label: shortServiceName(ctx, service), picture: ''};
       if (service !== WITH_TREE) return [tab];
       return [names.includes('zab') ? tab : {...tab, label: 'ZAB'}, {service, label: 'Znodes', picture: 'tree'}];
@@ -46,7 +42,7 @@ export class LensTabs {
   /** @param {string} service @param {string} picture */
   choose(service, picture) {
     const {story, actions, i18n, showing} = this.ctx;
-    if (this.isWhole && this.ctx.takesTab?.(service, picture)) return;
+    if (hasAllTabs(this.ctx) && this.ctx.takesTab?.(service, picture)) return;
     if (story?.awaitsAnswers) actions.notice(i18n.t('story.why.asking'));
     else showing.choose(service, picture);
   }
@@ -56,7 +52,7 @@ export class LensTabs {
     const {ctx} = this;
     const {showing, lenses, lens} = ctx;
     const isShown = showing.names.includes(service) && showing.picture === picture;
-    const isVariant = this.isWhole && service === VARIANT.service;
+    const isVariant = hasAllTabs(ctx) && service === VARIANT.service;
     const look = `quiet lens-tab${isShown ? ' on' : ''}${isVariant ? ' variant' : ''}`;
     return button(look, () => this.choose(service, picture), [label], {
       'aria-pressed': String(isShown),

@@ -16,7 +16,7 @@ export function makeDialogs(stageRoot, ctx, stage) {
   for (const action of nodeActions) ctx.actions.add(action);
   const menu = new Menu(stageRoot, ctx);
   const partition = new PartitionDialog('partition', ctx);
-  const pairs = new PairDialog(ctx);
+  const pairs = new PairDialog('pairs', ctx);
   const branches = new BranchesDialog(ctx);
   /** @param {string} kind @param {any} id @param {Spot} [spot] */
   const at = (kind, id, spot) => spot ?? stage.placeOf(kind, id);

@@ -14,11 +14,6 @@ const options = (ctx, chosen) =>
   ctx.lenses.names.map(name => h('option', {value: name, selected: name === chosen}, [shortServiceName(ctx, name)]));
 
 export class PairDialog extends Sheet {
-  /** @param {Ctx} ctx */
-  constructor(ctx) {
-    super('pairs', ctx);
-  }
-
   open() {
     const {lenses, i18n} = this.ctx;
     const possible = PAIRS.filter(([, ...pair]) => pair.every(name => lenses.names.includes(name)));

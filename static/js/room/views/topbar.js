@@ -6,7 +6,7 @@ import {button, h, hide, icon, replace, set, text} from '../../core/dom.js';
 import {leaveFocusOnClick} from '../../core/keys.js';
 import {isHere} from '../../core/server.js';
 import {foldInto, inHeader, mountFrame} from '../../pages/frame.js';
-import {LensTabs} from './lens-tabs.js';
+import {LensTabs, hasAllTabs} from './lens-tabs.js';
 import {RoomMenu} from './room-menu.js';
 import {closeWhenLeft} from './topbar-tabs.js';
 
@@ -129,8 +129,8 @@ export class TopBar {
   drawTabs() {
     const {root, tabs, ctx} = this;
     tabs.draw();
-    root.classList.toggle('has-tabs', tabs.isWhole);
-    root.classList.toggle('titled', !tabs.isWhole || ctx.layers.inClass);
+    root.classList.toggle('has-tabs', hasAllTabs(ctx));
+    root.classList.toggle('titled', !hasAllTabs(ctx) || ctx.layers.inClass);
   }
 
   /** Gives up words and buttons step by step (`tight-1` to `tight-3` in the styles), until no tab is cut off. */
