@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import logging
-import time
 from abc import ABC, abstractmethod
 from collections import Counter
 from collections.abc import Coroutine, Iterator
@@ -25,6 +24,7 @@ from app.rooms.shares import exceeds_share, holder_of
 from app.rooms.viewer import Send as SendText
 from app.rooms.viewer import Viewer
 from app.server.errors import body_of, status_of
+from app.server.stopwatch import Stopwatch
 from app.sim.errors import Refused
 from app.storage.database import HeldElsewhere, Unavailable
 from app.texts import Lang, pick
@@ -42,7 +42,7 @@ LONG = 0.01
 SHARE = 0.25
 """Of the processor, for the messages of one viewer that take long."""
 LONGEST_REST = 1.0
-"""Seconds: what else went on while a message was answered counts, too."""
+"""Seconds."""
 
 
 class Hello(Protocol):
@@ -173,19 +173,21 @@ class Socket[H: Hello](ABC):
         bucket = Bucket(self._settings.message_rate, self._settings.message_burst)
         while True:
             text = await self._next_text(socket)
-            begun = time.thread_time()
-            try:
-                if not bucket.take():
-                    raise Refused("too-fast", rate=f"{self._settings.message_rate:g}")
-                answer = await self._answer(visit, text)
-            except Refused as refused:
-                self._hub.metrics.refusals += 1
-                id = wire.id_of(text)
-                if id is None or bucket.is_exhausted:
-                    raise Fatal(refused) from None
-                answer = wire.message("refused", id=id, **body_of(refused, visit.viewer.lang))
-            await visit.viewer.reply(answer)
-            await asyncio.sleep(rest_after(text, time.thread_time() - begun))
+            spent = await Stopwatch(self._reply(visit, text, bucket))
+            await asyncio.sleep(rest_after(text, spent))
+
+    async def _reply(self, visit: Visit, text: str, bucket: Bucket) -> None:
+        try:
+            if not bucket.take():
+                raise Refused("too-fast", rate=f"{self._settings.message_rate:g}")
+            answer = await self._answer(visit, text)
+        except Refused as refused:
+            self._hub.metrics.refusals += 1
+            id = wire.id_of(text)
+            if id is None or bucket.is_exhausted:
+                raise Fatal(refused) from None
+            answer = wire.message("refused", id=id, **body_of(refused, visit.viewer.lang))
+        await visit.viewer.reply(answer)
 
     async def _answer(self, visit: Visit, text: str) -> str:
         """Return the answer to a viewer's message. Raises Refused if the message is refused or a bug stops

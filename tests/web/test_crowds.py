@@ -8,6 +8,7 @@ import pytest
 
 from app.jobs.threads import LONGEST_REST_SECONDS, giving_way
 from app.rendering import file_versions, scripts
+from app.server.stopwatch import Stopwatch
 from app.sim.timeline import Timeline
 from app.storage.file import MEMORY
 from app.storage.sqlite import Connection, Sqlite
@@ -77,3 +78,37 @@ async def test_work_in_advance_rests_while_the_event_loop_is_busy(monkeypatch):
         patch.setattr(asyncio, "sleep", rest)
         assert [step async for step in giving_way("abcd")] == [*"abcd"]
     assert rests == [0, 1.25, LONGEST_REST_SECONDS, 0]
+
+
+@pytest.mark.anyio
+async def test_a_message_is_not_charged_for_what_others_compute_while_it_waits(monkeypatch):
+    computed = []
+
+    async def message():
+        computed.append(1)
+        await asyncio.create_task(others())
+        computed.append(2)
+
+    async def others():
+        computed.append(100)
+
+    monkeypatch.setattr(time, "thread_time", lambda: sum(computed))
+    assert await Stopwatch(message()) == 3
+
+
+@pytest.mark.anyio
+async def test_a_cancellation_reaches_a_message_that_is_timed():
+    never = asyncio.get_running_loop().create_future()
+    cleaned = []
+
+    async def message():
+        try:
+            await never
+        finally:
+            await asyncio.sleep(0)
+            cleaned.append(True)
+
+    with pytest.raises(TimeoutError):
+        async with asyncio.timeout(0):
+            await Stopwatch(message())
+    assert cleaned
