@@ -37,6 +37,9 @@ cycle, so full collections are rare."""
 TURN = 0.0005
 """Seconds after which a thread that computes lets the rooms go on. With Python's usual 5 ms, a few threads
 that make pages held them up for a third of a second."""
+SLICE = 0.001
+"""Seconds of ticking after which others get the event loop. Most rooms only wait for their page, and a turn
+of the loop after each would cost more than their ticks."""
 FINE_TICK = 0.01  # seconds between two, while a real client waits for an answer
 REST = 0.5  # seconds between two while no room has anybody: only what is to be kept or closed can be due
 CLASS_SHARE = 0.2  # of the places for rooms, which visitors' new rooms leave free
@@ -371,20 +374,25 @@ class Hub:
     def _leap(self) -> bool:
         """Leap in time for clients that wait in a room, and return whether there was any."""
         leapt = False
-        for room in [room for room in self.rooms.values() if room.clock.external and not room.is_broken]:
+        for room in self._rooms_for_clients():
             with self._contain_errors(room):
                 leapt |= room.clock.leap()
         return leapt
 
     def _is_waited_for(self) -> bool:
-        return any(room.clock.is_waited_for for room in self.rooms.values() if not room.is_broken)
+        return any(room.clock.is_waited_for for room in self._rooms_for_clients())
+
+    def _rooms_for_clients(self) -> list[Room]:
+        return [room for room in self.rooms.values() if room.clock.external and not room.is_broken]
 
     async def _tick(self, wall_seconds: float, show: bool = True) -> None:
+        began = time.monotonic()
         for room in list(self.rooms.values()):
             with self._contain_errors(room):
                 self._tick_room(room, wall_seconds, show)
-            if room.active:
-                await asyncio.sleep(0)  # between two rooms, whoever else has something to do
+            if time.monotonic() - began > SLICE:
+                await asyncio.sleep(0)
+                began = time.monotonic()
         if time.monotonic() - self._tidied_at > TIDY_EVERY:
             self._tidy()
 
