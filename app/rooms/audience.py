@@ -5,7 +5,6 @@ from __future__ import annotations
 import itertools
 import secrets
 import time
-from collections.abc import Callable
 from typing import Any
 
 from app.rooms import wire
@@ -32,8 +31,6 @@ class Audience:
         """Whether that class is predicting how the run goes on, so that its students must not try it out."""
         self.driver_addresses: set[str] = set()
         """Addresses from which the room's token was shown."""
-        self.on_joined: Callable[[], None] = lambda: None
-        """Called when somebody comes."""
         self._record = record
         self._tree = record.tree
         self._settings = settings
@@ -97,7 +94,6 @@ class Audience:
         if missed is not None:
             viewer.push(missed)
         self._touch()
-        self.on_joined()
         return viewer
 
     def leave(self, viewer: Viewer) -> None:

@@ -151,7 +151,7 @@ class Hub:
         """Add a room, so that people can find it. `stored` is what that database has of it; with None, that
         is forgotten."""
         self.rooms[room.id] = room
-        room.wake_pump = room.audience.on_joined = self._wake_up.set
+        room.wake_pump = self._wake_up.set
         if database is not None:
             room.keep_in(database, stored)
         return room

@@ -82,7 +82,7 @@ class Room:
         self.persistence: Persistence | None = None
         self.http_bucket = Bucket(settings.message_rate, settings.message_burst)
         self.wake_pump: Callable[[], None] = lambda: None
-        """An external client has asked for something: called so that the pump looks here at once."""
+        """A viewer has come, or an external client has asked: called so that the pump looks here at once."""
         self._has_failed = False
         self._oldest_events: dict[str, int] = {}
         """The oldest event of each branch that viewers know of."""
@@ -148,6 +148,7 @@ class Room:
         if self.renewal is not None and hello.resume is None:
             self.renewal.renew(author_of(hello.tab))
         viewer = self.audience.join(hello, lang, send, trusted, seat)
+        self.wake_pump()
         if viewer.private is not None or (hello.tab and viewer.author != author_of(hello.tab)):
             self.keep()  # the copy may be new, or have a new owner
         return viewer
