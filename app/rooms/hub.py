@@ -281,8 +281,7 @@ class Hub:
 
     def _sleep(self, room: Room) -> None:
         """Close a room that nobody uses. Where there is a database, it can come back."""
-        if self._database is not None:
-            room.keep()
+        room.keep()
         self._close(room)
 
     def _close(self, room: Room) -> None:

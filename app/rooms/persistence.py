@@ -115,13 +115,6 @@ class Persistence:
         """Return whether some branch is written down as running."""
         return any(kept.promised for kept in self.branches.values())
 
-    def begin(self) -> None:
-        """Delete what is stored of the room, and store it anew."""
-        forget_room(self.database, self.record.id)
-        self.branches.clear()
-        self.row = ()
-        self.store_changes()
-
     def store_changes(self) -> None:
         present = {branch.id: branch for branch in self.record.tree.with_spare()}
         if self._awaits_keyframe(it for it in present.values() if it.id not in self.branches):

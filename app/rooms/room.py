@@ -21,7 +21,7 @@ from app.rooms.execution import ANSWER_SECONDS, Execution
 from app.rooms.gate import Gate
 from app.rooms.loads import Loads, has_live_script
 from app.rooms.metrics import Metrics
-from app.rooms.persistence import Persistence, StoredBranch
+from app.rooms.persistence import Persistence, StoredBranch, forget_room
 from app.rooms.record import Record
 from app.rooms.renewal import Renewal
 from app.rooms.repairs import Repairs
@@ -114,10 +114,10 @@ class Room:
             self.record, self.barrier, self.clock.is_running, database, stored or {}
         )
         if stored is None:
-            self.persistence.begin()
+            forget_room(database, self.id)
         else:
             self.await_stories()
-            self.keep()
+        self.keep()
 
     def await_stories(self) -> None:
         """Give no commands of its own for a while. They would end a story that was under way before the
