@@ -150,14 +150,12 @@ class Tree:
 
     def replace(self, old: Branch, new: Branch) -> None:
         """Delete a branch, and give its place in the tree to one that came from it."""
-        del self._branches[old.id]
         for child in self:
             if child.parent == old.id and child is not new:
                 child.parent = new.id
                 child.fork_seq = min(child.fork_seq, new.fork_seq)
                 child.fork_time = min(child.fork_time, new.fork_time)
-        new.parent = old.parent
-        new.fork_seq, new.fork_time = min(new.fork_seq, old.fork_seq), min(new.fork_time, old.fork_time)
+        self.remove(old)
 
     def fork(self, parent: Branch, seq: int, time: int, private: bool) -> Branch:
         """Return a branch from that moment, which is not in the tree yet."""
