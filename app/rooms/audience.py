@@ -220,11 +220,7 @@ class Audience:
             branch.owner = viewer.author
         if left is not None and not is_kept:
             self._tree.forget(left)
-        self._tell_branches(viewer)
-        self._tell_config(viewer, branch)
-        self._tell_actions(viewer)
-        viewer.push(branch.transport_message())
-        viewer.push(branch.snapshot_message())
+        self._tell_state(viewer, branch)
 
     def move_to(self, branch: Branch) -> None:
         """Make this branch the room's, and show it to everybody who was on the last one."""
@@ -245,11 +241,13 @@ class Audience:
 
     def resync(self, viewer: Viewer) -> None:
         """Send a viewer who was behind everything that it may have missed."""
-        branch = self.branch_shown_to(viewer)
         viewer.push(self._people_message(viewer))
+        self._tell_state(viewer, self.branch_shown_to(viewer), all_actions=True)
+
+    def _tell_state(self, viewer: Viewer, branch: Branch, all_actions: bool = False) -> None:
         self._tell_branches(viewer)
         self._tell_config(viewer, branch)
-        self._tell_actions(viewer, whole=True)
+        self._tell_actions(viewer, whole=all_actions)
         viewer.push(branch.transport_message())
         viewer.push(branch.snapshot_message())
 
