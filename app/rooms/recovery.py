@@ -155,19 +155,16 @@ def recover(stored: StoredRoom, settings: Settings) -> RecoveredRoom:
     """Recover a room from what was stored. That takes seconds at most, and touches nothing that others
     use."""
     config = read_journal_config(stored.config)
+    life, known = new_life_id(), None
     try:
         branches = _Branches(stored, config, settings)
-        tree, known = branches.restore()
+        tree, restored = branches.restore()
         if branches.is_complete:
-            return RecoveredRoom(_record(stored, config, tree, stored.life), known)
+            life, known = stored.life, restored
     except (Refused, Unreadable) as error:
         log.error("Room %s begins anew, for its history cannot be computed again: %s", stored.id, error)
         tree = Tree(Branch("b1", Timeline(config, settings.max_events)), settings.max_branches)
-    return RecoveredRoom(_record(stored, config, tree, new_life_id()), None)
-
-
-def _record(stored: StoredRoom, config: ClusterConfig, tree: Tree, life: str) -> Record:
-    return Record(stored.id, stored.title, config, tree, stored.token, life)
+    return RecoveredRoom(Record(stored.id, stored.title, config, tree, stored.token, life), known)
 
 
 @dataclass
