@@ -23,7 +23,7 @@ from app.rendering.way_in import WayIn
 from app.rooms.hub import LIVE, Hub
 from app.rooms.quotas import Quotas
 from app.rooms.room import Room
-from app.rooms.seating import NoClasses, Seating
+from app.rooms.seating import Seating
 from app.rooms.shared import SharedHub
 from app.server.handover import Handover
 from app.server.live_room import gateway_of, keep_live_room_running, make_live, open_to_clients
@@ -59,7 +59,7 @@ class Services(State):
         self.client_ports = ClientPorts(settings)
         self.hub = _hub(settings, self.database, self.client_ports)
         self.quotas = Quotas(self.database, settings)
-        self.seating: Seating = NoClasses()
+        self.seating = Seating()
         self.fixed_rooms: dict[str, Callable[[str], Room]] = {}
         """What finds a room that is only looked at, by the prefix of its name."""
         self.way_in: Callable[[Request], WayIn] = lambda _: WayIn()

@@ -19,6 +19,7 @@ from msgspec.structs import replace
 from app.keep_running import LastingTask
 from app.rooms.bucket import Buckets
 from app.rooms.room import Room
+from app.rooms.seating import Seating
 from app.settings import Settings
 from app.sim.errors import Refused
 from app.storage.database import Database, HeldElsewhere, NotKept, Unavailable
@@ -80,7 +81,7 @@ def _rooms_of(session: Session) -> set[str]:
     return {state.room, *state.live_rooms.values(), *state.progress.rooms.values()}
 
 
-class Classes:
+class Classes(Seating):
     def __init__(
         self,
         settings: Settings,
