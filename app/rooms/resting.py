@@ -29,6 +29,16 @@ class Resting:
                 branch.set_resting(rests)
         return has_begun
 
+    def only_waits(self) -> bool:
+        """Return whether the room's only viewer leads its branch, wants quiet, and has asked for nothing new
+        since the last `tick`. Then nothing happens here by itself."""
+        if len(self._audience.viewers) != 1 or self._clock.external or self._audience.class_driver:
+            return False
+        (viewer,) = self._audience.viewers.values()
+        branch = self._audience.branch_shown_to(viewer)
+        is_led = viewer.id in branch.leaders and branch.is_alone_with_leader
+        return is_led and viewer.background is False and branch.unattended_seconds > 0
+
     def is_idle(self, branch: Branch) -> bool:
         """Return whether the branch runs only to be looked at, by viewers who allow it to rest."""
         line = branch.timeline

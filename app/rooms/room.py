@@ -47,6 +47,8 @@ MOST_SETTLING = 5_000
 """Events in that time."""
 WILL_US = 100_000
 """Virtual time in which an order goes through a leader and reaches the others."""
+SLOW_TICK = 0.25
+"""Wall seconds between two ticks of a room that only waits for its page, as hundreds do in a lecture hall."""
 
 
 class Room:
@@ -84,6 +86,7 @@ class Room:
         self.wake_pump: Callable[[], None] = lambda: None
         """A viewer has come, or an external client has asked: called so that the pump looks here at once."""
         self._has_failed = False
+        self._skipped_seconds = 0.0
         self._oldest_events: dict[str, int] = {}
         """The oldest event of each branch that viewers know of."""
 
@@ -191,18 +194,22 @@ class Room:
         if self.gate.is_closed:
             self.clock.tick_for_clients(wall_seconds)
             return
+        seconds = self._skipped_seconds = self._skipped_seconds + wall_seconds
+        if seconds < SLOW_TICK and self.loads is None and self.resting.only_waits():
+            return
+        self._skipped_seconds = 0.0
         self._execute_wills()
         if any(clients.are_present for clients in self.clock.external):
             self.tree.current.outrun_story()
         if self.audience.class_driver is None and self.tree.current.story is not None:
             self.tree.current.story.is_class = False  # the class has ended
-        self.demos.tick(wall_seconds)
-        self.copy_demos.tick(wall_seconds)
+        self.demos.tick(seconds)
+        self.copy_demos.tick(seconds)
         if self.loads is not None and self.audience.class_driver is None:
             self.loads.tick(wall_seconds)
         if self.repairs is not None and self.repairs.tick(wall_seconds):
             self._settle()
-        if self.resting.tick(wall_seconds):
+        if self.resting.tick(seconds):
             self.keep()
         self.clock.tick(wall_seconds, show)
         if show:
@@ -328,7 +335,9 @@ class Room:
                 shown.arrange(request.marks)
                 return {"branch": shown.id, "seq": shown.timeline.head}
             case wire.Adopt():
-                return self._adopt(viewer, shown, request)
+                shown.adopt(viewer.author, request.actions)
+                self.audience.tell_actions(shown, viewer.author)
+                return {}
             case wire.Will(commands=commands, after=after):
                 viewer.will, viewer.grace = tuple((parse(text), text) for text in commands), after
                 return {}
@@ -382,11 +391,6 @@ class Room:
             self.stories.check(request.ahead)
         if request.seen is not None:
             self.stories.reach(viewer, request.seen)
-
-    def _adopt(self, viewer: Viewer, branch: Branch, request: wire.Adopt) -> dict[str, Any]:
-        branch.adopt(viewer.author, request.actions)
-        self.audience.tell_actions(branch, viewer.author)
-        return {}
 
     def _experiment(self, branch: Branch, request: wire.Experiment) -> dict[str, Any]:
         """Begin an experiment, in place of any other, or end this one. All who watch are told."""

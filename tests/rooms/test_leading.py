@@ -123,3 +123,16 @@ def test_a_room_runs_for_those_who_stay_when_its_leader_has_left() -> None:
     leader, watcher = page(room), join(room)
     leader.leave()
     assert passed(watcher) > 0
+
+
+def test_a_room_that_only_waits_for_its_page_ticks_rarely_and_loses_no_time(monkeypatch) -> None:
+    leader, ticks = page(make_room()), list[float]()
+    room = leader.room
+    monkeypatch.setattr(room.demos, "tick", ticks.append)
+    for _ in range(10):
+        room.tick(1 / 16)
+    assert ticks == [1 / 16, 1 / 4, 1 / 4]
+    leader.ask(wire.Show(1, ("raft",), background=True))
+    for _ in range(2):
+        room.tick(1 / 16)
+    assert ticks[3:] == [2 / 16, 1 / 16]
