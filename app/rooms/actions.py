@@ -4,8 +4,6 @@ An *action* is all the commands of one press. A *departure* is a press that has 
 *Compare* or *Back to the room*. A branch has a tuple of both, the oldest first, beside its journal.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Iterable
 from typing import Any

@@ -1,7 +1,5 @@
 """Executes what a driver has arranged while time stood, and takes an action back."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import redirect_stdout, suppress
 

@@ -1,7 +1,5 @@
 """Who is in a room: its viewers, which of them drive it, and what each of them is shown."""
 
-from __future__ import annotations
-
 import itertools
 import secrets
 import time

@@ -1,7 +1,5 @@
 """How viewers get from one branch of a room to another: forks, copies and Undo."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any

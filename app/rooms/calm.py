@@ -3,8 +3,6 @@
 Most of a press's processor time goes into its look-ahead, and most of that into heartbeats after the result.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 
 from app.rooms.countdowns import countdowns, has_expiry, patient_waits

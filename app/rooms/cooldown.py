@@ -1,7 +1,5 @@
 """How long a room's background work pauses after somebody has acted."""
 
-from __future__ import annotations
-
 from app.rooms.branch import Branch
 
 COOLDOWN_SECONDS = 60.0

@@ -1,7 +1,5 @@
 """What is quietly running out in a cluster whose events are only routine."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from app.sim.cluster import FOREVER, Cluster

@@ -5,8 +5,6 @@ first: it is silent while somebody acts and as long as something is crashed, cut
 while a class is held, a real client is here, or nobody looks.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable, Iterator
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """*Start over* and *Back to the room*, and the way back from both. The branch that is left stays for Undo."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from app.rooms import wire

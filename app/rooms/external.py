@@ -1,7 +1,5 @@
 """Clients that use a room's cluster over a protocol of their own (ZooKeeper's), not a viewer's socket."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Protocol
 

@@ -1,8 +1,6 @@
 """A keyframe on its way into the database. Encoding it and reading it back takes a second for every two
 megabytes of state, so a large one is encoded in a thread, while its run and all other rooms go on."""
 
-from __future__ import annotations
-
 import asyncio
 import gc
 import time

@@ -4,8 +4,6 @@ A run holds secrets only sealed (`app/zookeeper/guard.py`), so it may be shown t
 that is not true of its past, the gate is closed: requests wait in `Gate.wait`, and viewers are sent nothing.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Coroutine, Sequence
 from typing import Any, Protocol

@@ -5,8 +5,6 @@ value before they read it. It rests while somebody experiments, where those who 
 nobody watches. Its commands are ordinary ones, so they stand in the journal.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 
 from app.resources import SCENARIOS

@@ -3,8 +3,6 @@
 That is an ordinary command, which stands in the journal like anybody's.
 """
 
-from __future__ import annotations
-
 import math
 from time import monotonic
 

@@ -9,8 +9,6 @@ as long as a link could hold them all; then those before the last keyframe but o
 counts once it has been read back and compared with the branch. For a large one that is a job in a thread.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import logging

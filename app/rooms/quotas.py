@@ -4,8 +4,6 @@ At a limit the newcomer is refused, and nothing is deleted. The table `holding` 
 thing was stored, so an address's share (`shares.py`) survives a restart, and shrinks when it deletes.
 """
 
-from __future__ import annotations
-
 import asyncio
 import hmac
 import logging

@@ -1,7 +1,5 @@
 """What of a room survives a crash of the server."""
 
-from __future__ import annotations
-
 import hashlib
 import hmac
 import json

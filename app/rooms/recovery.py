@@ -8,8 +8,6 @@ So it is with a room of which a keyframe lacks data, as those of commits c9fedb2
 are computed from as far back as their commands go, however long that takes.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import logging

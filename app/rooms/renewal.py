@@ -4,8 +4,6 @@ A fork from before that stretch, the *spare*, replaces the shared branch under a
 command, so the fork has all that anybody has done, and would run through the same events again.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from time import monotonic
 

@@ -5,8 +5,6 @@ journal, and whoever looks sees them. Data and sessions stay. Dead clients that 
 and patient ones try again. Before the first repair, each driver's experiment moves to that driver's own copy.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 

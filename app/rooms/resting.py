@@ -3,8 +3,6 @@
 Resting is not pausing. The branch still counts as playing, and an arrival, a command or a request wakes it.
 """
 
-from __future__ import annotations
-
 from app.rooms.audience import Audience
 from app.rooms.branch import Branch
 from app.rooms.clock import Clock

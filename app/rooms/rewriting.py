@@ -1,7 +1,5 @@
 """Stores a branch anew when its past has been rewritten. The costly part is done beside the event loop."""
 
-from __future__ import annotations
-
 import gc
 from dataclasses import dataclass
 from itertools import batched, chain

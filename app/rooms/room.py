@@ -1,7 +1,5 @@
 """A room: one cluster's branches, the people around it, and what they can do with it."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Running on to the answer: who asks a cluster for something need not wait at the pace of the story."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from app.sim.commands import Request, Tell

@@ -4,8 +4,6 @@ A cluster is never silent. Leaders send heartbeats, a minority holds elections i
 So it counts as settled when every node of every service only repeats itself.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import takewhile
 

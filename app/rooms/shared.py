@@ -3,8 +3,6 @@
 A room that nobody runs is taken by the server that is asked for it. The live room is always run by one.
 """
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable, Iterator
 from contextlib import contextmanager, suppress
 

@@ -4,8 +4,6 @@ The room gives the driver's page a look-ahead, from a copy of the simulation. Th
 and reports the time on its screen. No outcome depends on either.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Collection, Iterable, Sequence
 from contextlib import redirect_stdout, suppress

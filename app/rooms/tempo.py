@@ -6,8 +6,6 @@ time one tick covers, so no outcome depends on it. It never exceeds real time, s
 have at least as long as they would have in a real cluster.
 """
 
-from __future__ import annotations
-
 import math
 from collections import deque
 from collections.abc import Collection

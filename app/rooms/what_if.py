@@ -1,7 +1,5 @@
 """What would have happened with other commands at a past moment. The room stays as it is."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from contextlib import redirect_stdout
 from typing import Any

@@ -1,7 +1,5 @@
 """Holds back a room's messages until its writes are durable: a crash must not undo what was sent."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 from collections import deque
