@@ -1,7 +1,5 @@
 """How the time of a room's branches goes by: which of them run, and how fast."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable
 from typing import Protocol

@@ -1,7 +1,5 @@
 """Who may look ahead in a room, and who may hold its clock to tell a story (`story.py`)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from app.rooms import wire

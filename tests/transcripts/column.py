@@ -85,6 +85,15 @@ class Column:
 
     def _note_sentence(self, words: str, position: str) -> None:
         if words == self.sentence:
+            if (
+                words
+                and position
+                and self._open_line is not None
+                and self.lines[self._open_line].startswith(INDENT + words)
+            ):
+                self.lines[self._open_line] = self.lines[self._open_line].replace(
+                    INDENT, f"{INDENT}{position} ", 1
+                )
             return
         self.sentence = words
         self.sentences += bool(words)

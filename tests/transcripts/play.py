@@ -22,7 +22,7 @@ READING_SECONDS = 12
 """No sentence of a story takes that long to read."""
 STILL_SECONDS = 5
 """Outside a story, a page that has not changed for so long shows no more. That is over two round trips."""
-MOST_ROUND_TRIPS = 5
+MOST_ROUND_TRIPS = 6
 """So many may lie between a press and its first sentence, as when it makes a room and loads its page."""
 MOUNTING_SECONDS = 1
 """A reloaded page has its controls this long after its first sentence."""
@@ -164,7 +164,10 @@ class Person:
             answered_at = self.pressed_at + MOST_ROUND_TRIPS * 2 * self._way.delay
             changed_at = max(answered_at, *(column.changed_at for column in self.columns))
             seconds = READING_SECONDS if self.tab.seen.button in NEXT else STILL_SECONDS
-            if self._has_passed(seconds, changed_at) or self._has_passed(LONGEST_SECONDS, began):
+            is_coming = self.tab.seen.state == "waiting"
+            if (self._has_passed(seconds, changed_at) and not is_coming) or self._has_passed(
+                LONGEST_SECONDS, began
+            ):
                 return False
             self._step()
         return True

@@ -227,11 +227,12 @@ def test_a_server_that_has_never_run_is_not_called_crashed(browser: Browser) -> 
     assert [row["title"] for row in rows[:2]] == ["not started", "crashed"]
 
 
-def test_the_cluster_settles_although_its_story_is_left_for_another_tab(browser: Browser) -> None:
+def test_what_a_story_has_left_unsettled_is_told_on_its_own_tab(browser: Browser) -> None:
     it = live(browser, "quorum")
     it.begin(("node.crash", "n5"))
     it.visitor.turn_to("2pc")
-    it.visitor.look_for(5)
+    it.visitor.look_for(2)
+    it.visitor.turn_to("zookeeper")
+    assert it.visitor.look_until(lambda: it.visitor.page.is_over, 90)
     nodes = it.line.view()["nodes"]
     assert "leading" in {nodes[name]["services"]["zookeeper"]["state"]["role"] for name in NODES[:4]}
-    assert it.line.time - it.visitor.page.time < 50_000

@@ -45,12 +45,14 @@ export function linkOfRoom(room) {
 
 const POSITION = 'quorumscope.link-position';
 
-/** @param {string} room @param {number} index of the sentence at which its link's story is left */
-export const keepPosition = (room, index) => inTab.write(POSITION, {room, index});
+/** A beat of a link's story, and how far that has come. @typedef {{index: number, elapsedMs: number}} Position */
 
-/** @param {string} room @returns {number} */
-export function takePosition(room) {
+/** @param {OpenedLink} link @param {Position} [position] at which its story is left */
+export const keepPosition = ({hash}, position) => inTab.write(POSITION, {hash, position});
+
+/** @param {OpenedLink} link @returns {Position|undefined} */
+export function takePosition({hash}) {
   const kept = inTab.readJson(POSITION);
   inTab.write(POSITION, null);
-  return kept?.room === room ? kept.index : 0;
+  return kept?.hash === hash ? kept.position : undefined;
 }

@@ -284,7 +284,10 @@ const waitIf = ({playhead}, isNeeded, load) => (isNeeded ? playhead.activity.dur
 function plans(stage, ctx) {
   const load = () => import('./hands/plans.js').then(m => m.mountPlans(ctx, stage));
   const loadInTime = () => waitIf(ctx, ctx.playhead.arrangement?.length, load);
-  return new Later(ctx, loadInTime, () => Boolean(ctx.playhead.arrangement || ctx.direction?.planned?.length));
+  const mayUndoToMarks = () => ctx.store.actions.some(({marks}) => marks.length);
+  return new Later(ctx, loadInTime, () =>
+    Boolean(ctx.playhead.arrangement || ctx.direction?.planned?.length || mayUndoToMarks()),
+  );
 }
 
 /** From when *Ask me first* is first on. @param {Ctx} ctx */

@@ -19,11 +19,12 @@ class Replay extends StagePlayer {
 /** @param {import('../../types.js').Ctx} ctx @param {import('./types.js').Beat[]} beats
  * @param {object} [how]
  * @param {number} [how.index] of the first beat to play
+ * @param {number} [how.elapsedMs] how far that has come
  * @param {boolean} [how.isBack] whether Back has led there
  * @param {boolean} [how.stays] whether the picture stays at the last beat
  * @param {import('./types.js').Origin} [how.origin] if the beats are the story of an action
  * @param {() => void} [how.onEnd] */
-export function replay(ctx, beats, {index = 0, isBack = false, stays = false, origin, onEnd} = {}) {
+export function replay(ctx, beats, {index = 0, elapsedMs, isBack = false, stays = false, origin, onEnd} = {}) {
   const {playhead, story} = ctx;
   const player = new Replay(ctx, {
     pace: () => story?.pace ?? 'read',
@@ -35,6 +36,6 @@ export function replay(ctx, beats, {index = 0, isBack = false, stays = false, or
     },
   });
   player.replayedOrigin = origin;
-  player.send({type: 'load', beats, index, isBack});
+  player.send({type: 'load', beats, index, elapsedMs, isBack});
   return player;
 }

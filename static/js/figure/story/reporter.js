@@ -38,17 +38,17 @@ export class Reporter {
   intercept(message, send) {
     const {ctx, lookout} = this.player;
     const {store, playhead, showing} = ctx;
+    const tab = () => `${showing.names} ${showing.picture}`;
     const isOnlyAttention = message.type === 'show' && this.player.place === this.player.session.place;
     if (!TIMELESS.includes(message.type) && !isOnlyAttention) this.progress(0);
     if (message.type === 'transport' && ['play', 'pause'].includes(message.action ?? ''))
       return playhead.activity.during(() => send(message));
     if (!MOVES.includes(message.type)) return send(message);
     const more = store.wantsLead && !(message.type === 'fork' && playhead.activity.presses) && {ahead: horizonOf(ctx)};
-    const tab = `${showing.names} ${showing.picture}`;
+    const asked = tab();
     return playhead.activity.during(async () => {
       const done = await send({...message, ...more});
-      if (done.ahead && tab === `${showing.names} ${showing.picture}`)
-        lookout.keep(new Future(done.ahead, done.branch));
+      if (done.ahead && asked === tab()) lookout.keep(new Future(done.ahead, done.branch));
       if (store.isLed && playhead.following) playhead.time = store.now;
       return done;
     });
@@ -99,11 +99,13 @@ export class Reporter {
     return Math.max(now, this.last.branch === branch ? this.last.time : 0);
   }
 
-  /** Whether the room has to keep up with a page at rest: for other viewers, for the panels of *Details*, or for what happens there. */
+  /** Whether the room has to keep up with a page at rest: for other viewers, for *Details*, for a panel in which a time may
+   * run out, or for what happens there. */
   get isRoomNeeded() {
     const {store, layers, showing} = this.player.ctx;
     const isWatched = store.people.inClass || (store.people.viewers > 1 && !store.isPrivate);
-    return isWatched || !layers.isQuiet || showing.hasBackground || (store.future?.newsUntil ?? 0) > store.now;
+    const hasPanel = !layers.isQuiet || (layers.has('panel') && !store.future?.calmUntil);
+    return isWatched || hasPanel || showing.hasBackground || (store.future?.newsUntil ?? 0) > store.now;
   }
 
   /** Lets go of the clock, and leaves no sentence. */

@@ -23,6 +23,7 @@ import {isSameTab, tabOnScreen, turnTo} from './tabs.js';
 import {cutTellingOfBoth, playTelling} from './telling.js';
 import {originAt} from './undo.js';
 
+/** @import {Position} from '../../core/handover.js' */
 /** @import {Ctx} from '../../types.js' */
 /** @import {OpenedLink} from '../../core/handover.js' */
 /** @import {Beat} from '../../figure/story/types.js' */
@@ -91,10 +92,10 @@ export class Linked {
     return Boolean(this.last) && this.ctx.playhead.player?.beat === this.last;
   }
 
-  /** That of the beat on screen, if the link is being told; or 0. */
-  get index() {
-    const {localPlayer} = this.ctx.playhead;
-    return localPlayer && localPlayer.state.beats.at(-1) === this.last ? localPlayer.index : 0;
+  /** Where the link's story is, if it is being told. @returns {Position|undefined} */
+  get position() {
+    const {beats = [], index = 0, elapsedMs = 0} = this.ctx.playhead.localPlayer?.state ?? {};
+    return this.last && beats.at(-1) === this.last ? {index, elapsedMs} : undefined;
   }
 
   /** Whether the picture leads up to a question, and so must not count towards its answer. */
@@ -148,8 +149,8 @@ export class Linked {
     return this.tell(actions, pose).catch(error => ctx.actions.notice(ctx.actions.explain(error)));
   }
 
-  /** @param {LoggedAction[]} actions @param {LoggedAction|null} pose @param {number} [left] the index of the beat at which a reload has left it */
-  async tell(actions, pose, left = 0) {
+  /** @param {LoggedAction[]} actions @param {LoggedAction|null} pose @param {Position} [left] where a reload has left it */
+  async tell(actions, pose, left) {
     const {ctx} = this;
     const {playhead, connection, showing, i18n} = ctx;
     const shown = tabOnScreen(ctx);
@@ -167,12 +168,12 @@ export class Linked {
     this.vote = pose ? null : voteIn(ctx, beats, actions.at(-1));
     if (this.vote) this.vote.beat.waits = true;
     if (last && !pose) await holdRoom(ctx, last, Math.max(...beats.map(endOf)));
-    const index = left < beats.length ? left : 0;
-    await turnTo(ctx, telling.get(beats[index]) ?? shown);
+    const position = left && beats[left.index] ? left : {index: 0};
+    await turnTo(ctx, telling.get(beats[position.index]) ?? shown);
     if (last && !pose) last.waits = true; // the answer stays until the reader acts
     const onEnd = () => void (isSameTab(showing, telling.get(last)) && turnTo(ctx, shown));
     const onFinish = () => void (pose || ctx.actions.notice(i18n.t('hands.link.yours')));
-    if (last) playTelling(ctx, telling, {onEnd, index}, onFinish);
+    if (last) playTelling(ctx, telling, {onEnd, ...position}, onFinish);
     else playhead.follow();
     this.afterwards(own, actions, pose).catch(error => ctx.actions.notice(ctx.actions.explain(error)));
   }
@@ -209,7 +210,7 @@ async function read({kind, packed, actions}) {
 function addLinked(ctx, link, shared) {
   const linked = (ctx.linked = new Linked(ctx, link, shared));
   ctx.playhead.addView(linked);
-  const keep = () => keepPosition(ctx.store.room.id, linked.index);
+  const keep = () => keepPosition(link, linked.position);
   addEventListener('pagehide', keep, {signal: ctx.signal});
   addEventListener('hashchange', () => location.reload(), {signal: ctx.signal}); // another link was pasted
   return linked;
@@ -238,7 +239,7 @@ export async function tellLink(ctx, link) {
     await showing.fetch([...names]);
     await adoptActions(ctx, actions);
     keepLinkOfRoom(store.room.id, link);
-    await addLinked(ctx, link, {...shared, actions}).tell(actions, shared.pose, takePosition(store.room.id));
+    await addLinked(ctx, link, {...shared, actions}).tell(actions, shared.pose, takePosition(link));
     if (actions.length < shared.actions.length) ctx.actions.notice(i18n.t('hands.link.trimmed'));
   } catch {
     turnTo(ctx, shown);
