@@ -25,7 +25,7 @@ Showing.prototype.settle = function () {
     ctx.lenses.describe(ctx.lenses.services);
     ctx.actions.add({id: 'move', enabled: () => true, run: (_, move) => ctx.lenses.playground.play(() => move)});
     ctx.actions.add({id: 'commands', enabled: () => true, run: (_, texts) => experiment(ctx, texts, {isUntimed: true})});
-    ctx.actions.add({id: 'row', enabled: () => true, run: report});
+    ctx.actions.add({id: 'row', group: 'page', enabled: () => true, run: report});
     ctx.actions.add({id: 'class', enabled: () => true, run: () => (ctx.store.people.inClass = true)});
   }
   ctx.store.room.config.scenario = null; // as in the live room of a server

@@ -20,6 +20,7 @@ BOTH_ENDINGS = (
     ["forced.unseen", "race.kept"],
     ["forced.overlap", "race.lost"],
     ["forced.overlap", "forced.unseen", "race.open"],
+    ["forced.overlap", "forced.unseen", "race.kept"],  # Multi-Paxos offers one more after a rival has won
 )
 
 
@@ -261,7 +262,7 @@ def test_a_large_button_leads_to_both_endings(browser, service, button):
 def test_a_write_is_named_although_a_heartbeat_is_lost_with_it(browser):
     it = Arranger(browser, "raft")
     it.run("story.speed", "read")
-    it.visitor.look_for(0.47)
+    it.visitor.look_for(0.7)
     it.do("interrupt-write")
     lost = [e for e in it.line.events(1, it.line.head) if (e.kind, e.service) == ("drop", "raft")]
     assert sum(e.body[1] == "command" for e in lost) > 3, "no heartbeat was in flight"

@@ -11,7 +11,7 @@ import {SILENCE} from './speech.js';
 
 /** @import {Changed, Ctx, Shown} from '../../types.js' */
 /** @import {Speech} from './speech.js' */
-/** What is said under one stage. @typedef {{speech: Speech, remarks: RemarkPlayer}} Stage */
+/** What is said under one stage. @typedef {{speech: Speech, branch?: string, remarks: RemarkPlayer}} Stage */
 
 /** A story has the caption, but no words for this picture. @type {Speech} */
 const WORDLESS = {kind: 'beat', parts: [], source: ''};
@@ -52,6 +52,7 @@ export class Narrator {
       stages.set(service, stage);
       stage.remarks.follow(shown, changed, this.isScripted);
       const speech = this.choose(stage);
+      if (!ctx.playhead.activity.isWaiting) stage.branch = ctx.store.branch;
       if (JSON.stringify(speech) === JSON.stringify(stage.speech)) continue;
       stage.speech = speech;
       isNew = true;
@@ -60,10 +61,11 @@ export class Narrator {
   }
 
   /** Decides the caption. @param {Stage} stage @returns {Speech} */
-  choose({speech: last, remarks}) {
-    const {playhead, story} = this.ctx;
+  choose({speech, branch, remarks}) {
+    const {playhead, story, store} = this.ctx;
     const {isWaiting} = playhead.activity;
-    if (isWaiting && last.parts.length) return last;
+    if (isWaiting && speech.parts.length) return speech;
+    const last = branch === store.branch || speech.kind !== 'beat' ? speech : WORDLESS; // another branch's result is false here
     const told = story?.events ? undefined : (this.question(remarks, last) ?? this.sentence(remarks, last));
     if (!told && isWaiting) return SILENCE;
     if (!told && story?.policy?.mayRemark() !== false) return remarks.speak();

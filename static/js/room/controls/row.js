@@ -177,7 +177,9 @@ class Row {
     const {driving, inClass} = store.people;
     this.hasPressed ||= playhead.mayDrive || store.actions.length > 0;
     const isLeftBehind = store.wasUsed && !this.hasPressed && !driving && !inClass;
-    return isLeftBehind && Boolean(hands) && layers.isQuiet && actions.enabled('branch.startOver') === true;
+    return (
+      isLeftBehind && Boolean(hands) && layers.isQuiet && actions.enabled('branch.startOver') !== 'actions.why.unknown'
+    );
   }
 
   /** Returns what the main (forward) button offers while no story plays. That is usually the protocol's best

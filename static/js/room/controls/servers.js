@@ -36,7 +36,7 @@ export class Servers {
     this.buttons = SIZES.map(size => button('size', () => this.choose(size), [String(size)], {'data-servers': size}));
     const attributes = {class: 'servers', role: 'group', 'aria-labelledby': 'servers-label'};
     this.root = h('div', attributes, [this.label, ...this.buttons]);
-    this.isOpening = false;
+    addEventListener('pageshow', () => (ctx.page.isMoving = false), {signal: ctx.signal}); // the browser's Back
   }
 
   /** The room's number of servers, or 0 if the room does not run all the protocols of the live room. */
@@ -44,15 +44,19 @@ export class Servers {
     return hasAllTabs(this.ctx) ? (this.ctx.store.room.config.nodes?.length ?? 0) : 0;
   }
 
-  /** @param {number} servers */
+  /** Until the other page has come, presses are refused, because they would go to the cluster that is being left.
+   * @param {number} servers */
   async choose(servers) {
     const {ctx} = this;
-    if (servers === this.size || this.isOpening) return;
+    if (servers === this.size) return;
+    if (ctx.page.isMoving) return ctx.actions.notice(ctx.i18n.t('actions.why.starting'));
     this.root.closest('details')?.removeAttribute('open');
     if (ctx.takesSize?.(servers)) return;
-    this.isOpening = true;
-    await openSize(ctx, servers).catch(error => ctx.actions.notice(ctx.actions.explain(error)));
-    this.isOpening = false;
+    ctx.page.isMoving = true;
+    await openSize(ctx, servers).catch(error => {
+      ctx.page.isMoving = false;
+      ctx.actions.notice(ctx.actions.explain(error));
+    });
   }
 
   draw() {

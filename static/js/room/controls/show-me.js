@@ -23,7 +23,7 @@ import {wayBack} from '../claims/ending.js';
 const TABS = {zookeeper: 'zab', quorum: 'nwr', 'multi-paxos': 'paxos'};
 
 /** The cached list of demonstrations (claims). It is fetched when the menu is first opened, and after a failure, again
- * at the next opening.
+ * at the next opening or connection.
  * @type {{state: 'unasked'|'asked'|'failed'|'known', claims: Claim[]}} */
 const fetched = {state: 'unasked', claims: []};
 
@@ -34,7 +34,12 @@ async function fetchClaims(root, ctx) {
     Object.assign(fetched, {claims: await fetchJson('/api/claims'), state: 'known'});
   } catch {
     fetched.state = 'failed';
-    root.parentElement?.addEventListener('toggle', () => (fetched.state = 'unasked'), {once: true});
+    const askAgain = () => {
+      leave();
+      if (fetched.state === 'failed') fetched.state = 'unasked';
+    };
+    const leave = ctx.connection.subscribe(state => state === 'open' && askAgain());
+    root.parentElement?.addEventListener('toggle', askAgain, {once: true});
   }
   ctx.playhead.changed({all: true});
 }

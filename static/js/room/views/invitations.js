@@ -119,7 +119,7 @@ export class Invitations {
     const el = h('button', {
       type: 'button',
       class: 'button invitation',
-      onclick: (/** @type {MouseEvent} */ e) => this.guard.admits(button.id, e?.detail > 1) && this.press(button.id),
+      onclick: (/** @type {MouseEvent} */ e) => this.click(button.id, e?.detail > 1),
       onpointerenter: (/** @type {PointerEvent} */ e) => this.aim(e.pointerType === 'mouse' ? button : null),
       onpointerleave: () => this.aim(null),
     });
@@ -134,6 +134,12 @@ export class Invitations {
     this.aimed = button;
     this.approached = button?.id ?? '';
     this.ctx.playhead.changed({transport: true});
+  }
+
+  /** A double click crashes one server, and not its successor too. @param {string} id @param {boolean} isSecond */
+  click(id, isSecond) {
+    const isRepeatedCrash = isSecond && id === this.pressed && /\.crash-/.test(id);
+    if (this.guard.admits(id, isSecond) && !isRepeatedCrash) this.press(id);
   }
 
   /** @param {string} id */
