@@ -441,8 +441,9 @@ def test_whoever_comes_to_the_empty_live_room_sees_an_election(browser: Browser,
         visitor = Visitor(room, browser, "raft", background=True)
         visitor.look_for(15)
         won = [e for e in line.events(head + 1, line.head) for rule, _ in e.why if rule == "become-leader"]
-        assert len(won) == expected
+        assert len(won) == expected, now
         visitor.leave()
+        room.tree.current.tell(None)  # as after the wait for a driver who has left
 
 
 def test_switching_background_clients_on_is_no_arrival(browser: Browser) -> None:

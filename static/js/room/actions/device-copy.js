@@ -41,7 +41,7 @@ async function enterCopy(ctx, room, request) {
   await connection.send(request.type === 'fork' ? {type: 'fork'} : request);
   const forkTime = store.now;
   await connection.send({type: 'transport', action: 'play'});
-  await store.until(() => store.now > forkTime); // with its first tick, a fresh live room gets its leaders and data
+  if (!store.isLed) await store.until(() => store.now > forkTime); // only its first tick gives a fresh, free live room its data
   if (isKept()) session('device', page.room, room);
 }
 
