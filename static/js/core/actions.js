@@ -46,10 +46,12 @@ export class Actions {
     return this.get(id)?.enabled(this.ctx, target) ?? 'actions.why.unknown';
   }
 
-  /** A press that is about the run takes its turn (activity.js). @param {string} id @param {any} [target] */
+  /** A press that is about the run takes its turn (activity.js), unless the page is leaving for another cluster.
+   * @param {string} id @param {any} [target] */
   run(id, target) {
     const [action, activity] = [this.get(id), this.ctx.playhead?.activity];
-    if (!action || action.group === 'page' || !activity?.isBusy) return this.runNow(id, target);
+    if (!action || action.group === 'page' || !activity?.isBusy || this.ctx.page?.isMoving)
+      return this.runNow(id, target);
     const foreseen = action.foresee?.(this.ctx, target);
     const settle = foreseen ? this.ctx.playhead.addPending(foreseen) : () => {};
     return activity.inTurn(() => {

@@ -22,7 +22,7 @@ export class Page {
     this.room = room;
     /** The id of the room on this device that has the visitor's own copy, while it is shown. */
     this.deviceRoom = '';
-    /** Whether such a copy is starting. */
+    /** Whether such a copy, or a cluster of another size, is starting. */
     this.isMoving = false;
     this.root = document.documentElement;
     this.token = this.findToken();
