@@ -11,7 +11,13 @@ const POSE = {seq: 40, time: 900};
 /** Whether a picture is taken to the pose, in a room whose latest event is `head`. */
 function isTakenThere(head) {
   let isTaken = false;
-  const playhead = {shown: {seq: 30, time: 700}, following: true, arrangement: [{commands: ['crash n1']}], wall() {}, present() {}};
+  const playhead = {
+    shown: {seq: 30, time: 700},
+    following: true,
+    arrangement: [{commands: ['crash n1']}],
+    wall() {},
+    present() {},
+  };
   playhead.follow = () => (isTaken = true);
   const screen = {kind: 'experiment', experiment: {seq: POSE.seq, commands: ['crash n1']}};
   showPose({ctx: {playhead, store: {head, now: POSE.time}}, model: {everybody: {}, screen}});

@@ -52,7 +52,8 @@ test('a page that leads opens with a look-ahead, and rests on it', () => {
 test('a rest ends with its look-ahead, its place or the lead', () => {
   for (const change of [{hasFuture: false}, {place: 'there'}])
     assert.equal(after(RESTING, room({...change, wanted: 'rest'})), 'opening forget rest');
-  for (const change of [{isLed: false}, {holder: 'other'}]) assert.equal(after(RESTING, room(change)), 'following mirror');
+  for (const change of [{isLed: false}, {holder: 'other'}])
+    assert.equal(after(RESTING, room(change)), 'following mirror');
   assert.equal(after(RESTING, OFFLINE), 'following');
 });
 
@@ -103,7 +104,8 @@ test('after a story the page rests, and ignores what the room says until that ha
   assert.equal(after(TELLING, ENDED, room(), {type: 'tell-again'}), 'telling');
 });
 
-test('an absent driver is told', () => assert.equal(after(TELLING, room({isUnattended: true})), 'following drop overtaken mirror'));
+test('an absent driver is told', () =>
+  assert.equal(after(TELLING, room({isUnattended: true})), 'following drop overtaken mirror'));
 
 test('a lost connection keeps the story, unless another driver has taken the clock', () => {
   assert.equal(after(TELLING, OFFLINE), 'offline');
@@ -126,7 +128,8 @@ test('a story from the past needs no future, and ends with its place or its foll
   assert.equal(after(behind, room(outrun)), 'behind');
   assert.equal(after(behind, ENDED), 'following drop release');
   assert.equal(after(behind, OFFLINE), 'offline');
-  for (const more of [{holder: 'other'}, {place: 'there'}]) assert.match(after(behind, room({...outrun, ...more})), /^following drop/);
+  for (const more of [{holder: 'other'}, {place: 'there'}])
+    assert.match(after(behind, room({...outrun, ...more})), /^following drop/);
   assert.equal(after(TELLING, room(outrun)), 'waiting resume');
 });
 
@@ -139,7 +142,14 @@ test('after random inputs, only a request is played, and a free room leads back 
     let state = START;
     for (let count = choose([5, 12, 40]); count > 0; count--) {
       const holder = choose(['nobody', 'self', 'former', 'other']);
-      const seen = room({holder, isOnline: flag(), hasFuture: flag(), isUnattended: flag(), isPressing: !flag(), wanted: choose(['', 'rest', 'due'])});
+      const seen = room({
+        holder,
+        isOnline: flag(),
+        hasFuture: flag(),
+        isUnattended: flag(),
+        isPressing: !flag(),
+        wanted: choose(['', 'rest', 'due']),
+      });
       const late = {...answer('telling'), id: state.id - 1};
       const awaited = isRequesting(state) ? [answer(choose(['telling', 'behind', 'resting', 'nothing']))] : [];
       const asked = request(choose(['action', 'upcoming', 'resume', 'leap']));

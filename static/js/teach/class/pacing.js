@@ -35,7 +35,8 @@ export function pausedNote(view) {
   const {desk} = view;
   const {i18n, store, playhead} = desk.ctx;
   const {clip, everybody, question} = desk.model;
-  const isLive = everybody.cluster && !everybody.waits && !clip && !desk.showsOwnCluster && !playhead.activity.isWaiting;
+  const isLive =
+    everybody.cluster && !everybody.waits && !clip && !desk.showsOwnCluster && !playhead.activity.isWaiting;
   if (!isLive || store.transport.playing || question?.predicts || !(view.isQuiet || everybody.driver)) return nothing;
   const isPolling = question && question.phase !== 'revealed';
   if (isPolling && !everybody.driver && !store.transport.story?.holds) return nothing;
