@@ -97,7 +97,8 @@ class Person:
         has_come = self._watch(lambda: self._is_at(press.at))
         if self._way.reloads and may_reload:
             self._reload()
-        self._watch(lambda: self.tab.seen.state != "opening")
+        if press.verb != "forward":  # any other press may be aimed at a moment
+            self._watch(lambda: self.tab.seen.state != "opening")
         self._wait(press.seconds if press.at else MOUNTING_SECONDS * self._way.reloads)
         return has_come
 

@@ -49,7 +49,7 @@ export function remarksAt(ctx, moment) {
   const events = isByEvent ? eventRemarks(ctx, moment) : graveNews(ctx, moment);
   const states = isScripted || (isByEvent && events.length) ? [] : situations(ctx, moment);
   const all = [...greetings.filter(it => it !== null), ...events, ...states];
-  return all.length ? all : [(greets && welcome(ctx, moment, true)) || introduction(ctx)];
+  return all.length ? all : [introduction(ctx)];
 }
 
 /** @param {Ctx} ctx @param {string} topic @param {string} key @param {Fields} params @returns {Remark} */
@@ -77,12 +77,11 @@ function repair(ctx, {since, seq}) {
 }
 
 /** Says what is to be seen here: to a newcomer, and in the quiet view until something happens.
- * @param {Ctx} ctx @param {Moment} moment @param {boolean} [isAlone] whether there is nothing else to say
- * @returns {Remark|null} */
-function welcome(ctx, {view}, isAlone = false) {
+ * @param {Ctx} ctx @param {Moment} moment @returns {Remark|null} */
+function welcome(ctx, {view}) {
   const {i18n, story, store, lens, layers} = ctx;
   const [key, bug] = [`welcome.${lens.service}`, bugTitle(ctx)];
-  const isWanted = isAlone || !story?.known.has(key) || (layers?.isQuiet && !situationOf(view, lens)?.weight);
+  const isWanted = !story?.known.has(key) || (layers?.isQuiet && !situationOf(view, lens)?.weight);
   if (!isWanted || isClaim(store) || !(bug || i18n.has(key))) return null;
   const servers = serversOf(view, lens).map(id => view.nodes[id]);
   if (servers.length < 2 || servers.some(node => node.status !== 'up') || view.network.cut.length) return null;
