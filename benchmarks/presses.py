@@ -31,7 +31,8 @@ WATCH = """
   addEventListener('click', () => (sessionStorage.pressedAt = Date.now()), true);
   window.said = [];
   requestAnimationFrame(function look() {
-    const words = document.querySelector('.caption-words')?.textContent.trim();
+    const words = [...document.querySelectorAll('.caption-words, #opening')]
+      .find(it => it.checkVisibility() && it.textContent)?.textContent.trim();
     if (words && words !== said.at(-1)?.[1]) said.push([Date.now(), words]);
     requestAnimationFrame(look);
   });

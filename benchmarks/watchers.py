@@ -29,6 +29,8 @@ GOAL = 0.1
 SETTLE_SECONDS, MEASURED_SECONDS = 5.0, 40.0
 """The measurement begins so long after the last visitor has gone on with its copy, and lasts so long."""
 STAY_SECONDS = PRESS_SECONDS + SETTLE_SECONDS + MEASURED_SECONDS
+ARRIVAL_STRETCH = 4
+"""The visitors come over so many times `PRESS_SECONDS`, because *Start over* is costly."""
 ANSWERS = (b'{"type":"ok"', b'{"type":"refused"')
 
 
@@ -89,7 +91,7 @@ class Visitor:
     answers: asyncio.Queue[dict[str, Any]] = field(default_factory=asyncio.Queue)
 
     async def watch(self, port: int) -> None:
-        await asyncio.sleep(self.delay)
+        await asyncio.sleep(ARRIVAL_STRETCH * self.delay)
         hello = json.loads(self.recording.sent[0].text)
         self.own_names = {hello[key]: token_hex(len(hello[key]) // 2) for key in ("page", "tab")}
         address = f"ws://127.0.0.1:{port}/ws/rooms/live"

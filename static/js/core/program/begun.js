@@ -3,6 +3,7 @@
  * somebody acts, time stands still, the program comes to the same moment and takes over.
  */
 
+import {isClaim} from '../claims.js';
 import {decodeEvent} from '../reduce.js';
 
 /** `make` is posted to `asked`, or to `/api/rooms`. Where the program is `wanted`, it comes without being asked, and the run stands
@@ -82,12 +83,12 @@ export class BegunLine {
       return {};
     }
     if (!this.run || !this.begun?.news) return null;
-    if (message.type === 'start-over' && this.run.base) return this.startOver(this.run, message);
+    if (message.type === 'start-over' && isClaim(this.begun)) return this.startOver(this.run, message);
     if (message.type === 'ahead') return this.lookAhead(this.run, message);
     return message.type === 'tell' ? this.followStory(message) : null;
   }
 
-  /** Nothing has been done to a run that is still a recording, so it only begins again.
+  /** Nothing has been done to a claim that is still a recording, so it only begins again.
    * @param {Run} run @param {{ahead?: {services: string[], span: number}}} request */
   startOver(run, {ahead}) {
     const {view} = run;
