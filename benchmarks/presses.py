@@ -26,7 +26,7 @@ ONLY_BY_NAME = True
 GOAL_SECONDS, ROUNDS = 0.6, 3
 CLAIM = "raft-two-leaders"
 LOOK_MS = 2_000
-"""So long the visitor looks after each press."""
+"""How long the visitor looks after each press."""
 WATCH = """
   addEventListener('click', () => (sessionStorage.pressedAt = Date.now()), true);
   window.said = [];

@@ -27,10 +27,10 @@ from tests.serving import PATIENCE
 ONLY_BY_NAME = True
 GOAL = 0.1
 SETTLE_SECONDS, MEASURED_SECONDS = 5.0, 40.0
-"""The measurement begins so long after the last visitor has gone on with its copy, and lasts so long."""
+"""The wait after the last visitor has gone on with its copy, and the length of the measurement."""
 STAY_SECONDS = PRESS_SECONDS + SETTLE_SECONDS + MEASURED_SECONDS
 ARRIVAL_STRETCH = 4
-"""The visitors come over so many times `PRESS_SECONDS`, because *Start over* is costly."""
+"""The factor by which arrivals are spread beyond `PRESS_SECONDS`, because *Start over* is costly."""
 ANSWERS = (b'{"type":"ok"', b'{"type":"refused"')
 
 

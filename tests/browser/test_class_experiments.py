@@ -240,7 +240,7 @@ def test_where_timing_decides_a_clicker_reaches_both_endings(open_page, served):
     lead.get_by_role("button", name="End the class").click()
     lead.locator(".danger").click()
     expect(wall.locator(".k-over")).to_be_visible()
-    lead.wait_for_function(f"() => {PLAYHEAD}.roomPlayer.session.name == 'following'")
+    lead.wait_for_selector("html:is([data-state=following], [data-state=resting])")
     assert "Others were waiting" not in lead.content()
     assert "Challenges" not in wall.locator("#class").inner_text()
     expect(ada.locator(".k-watched li")).to_contain_text(["只到达 n4", "另一种结局"])

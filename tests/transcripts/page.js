@@ -85,7 +85,7 @@ function storage() {
   };
 }
 
-/** A file from the cache and a timer without delay take a drawing, but no time. One frame has at most so many. */
+/** A file from the cache and a timer without delay take a drawing, but no time. This limits the drawings of one frame. */
 const MOST_DRAWINGS = 12;
 
 class Tab {

@@ -21,15 +21,15 @@ NEXT = {sentence(key, {}) for key in ("story.next", "story.go")}
 READING_SECONDS = 12
 """No sentence of a story takes that long to read."""
 STILL_SECONDS = 5
-"""Outside a story, a page that has not changed for so long shows no more. That is over two round trips."""
+"""Outside a story, a page that has not changed for this time shows no more. That is over two round trips."""
 MOST_ROUND_TRIPS = 6
-"""So many may lie between a press and its first sentence, as when it makes a room and loads its page."""
+"""The most that lie between a press and its first sentence, as when it makes a room and loads its page."""
 MOUNTING_SECONDS = 1
 """A reloaded page has its controls this long after its first sentence."""
 BUTTON_SECONDS = 5
 """How long a person looks for a button."""
 LONGEST_SECONDS = 120
-"""A page that never comes to rest is watched for so long."""
+"""How long a page that never comes to rest is watched."""
 MOST_SENTENCES = 20
 """For `at each`."""
 
