@@ -190,6 +190,7 @@ class World:
             },
             wire.Transport: {"action": "pause"},
             wire.Show: {"services": ["zookeeper"], "picture": "tree"},
+            wire.Lead: {"leads": True},
             wire.Experiment: {"events": [1, at["seq"]]},
             wire.Arrange: {"marks": []},
             wire.Adopt: {"actions": []},
