@@ -23,7 +23,7 @@ const LONGEST_WAIT = 10000;
 /** A server that owes this page a message is said to stall after this time, beyond the line's round trip. */
 const STALL_MS = 1200;
 const MAX_ROUND_TRIP_MS = 3000;
-/** So many sockets must fail to open, while the server answers, before the page turns to plain HTTP. */
+/** The number of sockets that must fail to open, while the server answers, before the page turns to plain HTTP. */
 const TRIES = 3;
 /** When a connection is neither accepted nor refused within this time, the other way is tried beside it. */
 const OPEN_TIMEOUT_MS = 4000;
