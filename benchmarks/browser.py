@@ -18,8 +18,8 @@ from playwright.sync_api import Browser, Page, sync_playwright
 
 from benchmarks.measure import Ratio
 from tests.browser.conftest import FLAGS
-from tests.browser.pages import DETAILS_ON
 from tests.find_chromium import find
+from tests.people.controls import DETAILS_ON
 from tests.processes import port_of, process
 
 PHONE: dict[str, Any] = {

@@ -16,8 +16,8 @@ from typing import Any
 
 from app.teach.classes.practice.dealer import Dealer
 from benchmarks.measure import Ratio
-from tests.browser.pages import DETAILS_ON
 from tests.find_chromium import find
+from tests.people.controls import DETAILS_ON
 from tests.processes import process
 from tests.serving import serving
 from tests.teach.classes.crowd import STUDENTS, Student, open_class, until

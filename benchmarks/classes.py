@@ -22,7 +22,7 @@ from typing import Any
 
 from benchmarks import class_parts
 from benchmarks.measure import Ratio
-from tests.browser.pages import DETAILS_ON
+from tests.people.controls import DETAILS_ON
 from tests.processes import port_of, process
 from tests.teach.classes.crowd import CLICKS, STUDENTS, Student, a_server, held, open_class, p99, until
 

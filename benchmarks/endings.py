@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from benchmarks.browser import chromium
 from benchmarks.measure import Ratio
-from tests.browser.pages import large_button, skip_to_result
+from tests.people.controls import large_button, skip_to_result
 from tests.processes import port_of, process
 
 GOAL_SECONDS = 0.3

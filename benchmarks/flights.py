@@ -20,8 +20,8 @@ from playwright.sync_api import Browser, Page
 
 from benchmarks.browser import SHOWN, SIZE, browser_cpu, browser_processes, chromium, cost_of_stand_in
 from benchmarks.measure import Ratio
-from tests.browser.hands import STEP_PACE, Hands
-from tests.browser.held import CONTEXT
+from tests.people.hands import STEP_PACE, Hands
+from tests.people.held import CONTEXT
 from tests.processes import port_of, process
 
 SAMPLE_MS = 100

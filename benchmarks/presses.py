@@ -18,8 +18,8 @@ from benchmarks.class_parts import distant
 from benchmarks.lab import server
 from benchmarks.measure import Ratio
 from tests.browser.conftest import FLAGS
-from tests.browser.hands import STEP_PACE
 from tests.find_chromium import find
+from tests.people.hands import STEP_PACE
 from tests.serving import PATIENCE
 
 ONLY_BY_NAME = True

@@ -23,8 +23,8 @@ ROOT = Path(__file__).parent.parent
 IMAGES = ROOT / "docs" / "images"
 sys.path.insert(0, str(ROOT))
 
-from tests.browser.pages import large_button  # noqa: E402
 from tests.find_chromium import find  # noqa: E402
+from tests.people.controls import large_button  # noqa: E402
 from tests.serving import Served, serving  # noqa: E402
 
 FLAGS = ("--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--hide-scrollbars")

@@ -27,6 +27,7 @@ from tests.needs import look_everywhere, need, report
 from tests.postgresql import Postgresql, shared
 from tests.progress import Progress
 from tests.second_tries import SecondTries
+from tests.simulated.browsers import Browsers, started_browsers
 
 ROOT = Path(__file__).parents[1]
 MAX_WORKERS = 8
@@ -87,6 +88,12 @@ def common_folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """All processes of a run have it in common."""
     own = tmp_path_factory.getbasetemp()
     return own.parent if "PYTEST_XDIST_WORKER" in os.environ else own
+
+
+@pytest.fixture(scope="session")
+def browsers() -> Iterator[Browsers]:
+    with started_browsers() as started:
+        yield started
 
 
 @pytest.fixture(scope="session")

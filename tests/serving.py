@@ -68,6 +68,13 @@ class Served:
         self._server = server
         self._loop: asyncio.AbstractEventLoop | None = None
 
+    def client(self) -> httpx.Client:
+        """Return an HTTP client with cookies of its own."""
+        return http_client(self.address)
+
+    def date(self) -> float:
+        return time.time()
+
     def end(self) -> None:
         self._server.should_exit = True
 

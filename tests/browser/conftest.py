@@ -22,11 +22,12 @@ from playwright.sync_api import (
     sync_playwright,
 )
 
-from tests.browser import sizes
 from tests.browser.pages import PATIENCE_MS, Pages, Running, draw_seldom
+from tests.browser.sizes import WIDE
 from tests.browser.visible_text import expect_visible_text
 from tests.find_chromium import find
 from tests.needs import need
+from tests.people.rooms import Room
 from tests.second_tries import patience_of
 from tests.serving import Served, serving
 
@@ -44,7 +45,6 @@ FLAGS = (
     "MediaRouter,OptimizationHints,PaintHolding,ThirdPartyStoragePartitioning,"
     "SpareRendererForSitePerProcess",
 )
-WIDE, PROJECTOR, PHONE = sizes.WIDE, sizes.PROJECTOR, sizes.PHONE
 
 expect.set_options(timeout=PATIENCE_MS)
 
@@ -185,7 +185,7 @@ def pages(browser: Browser, served: Served) -> Pages:
 
 @pytest.fixture
 def open_page(pages: Pages, served: Served) -> Iterator[OpenPage]:
-    """Opens an address in a browser profile of its own; at the end, no page may have complained."""
+    """Opens an address in a new profile, or in that of the page `beside`. No page may complain."""
     console = Console()
     opened: list[Page] = []
 
@@ -197,11 +197,15 @@ def open_page(pages: Pages, served: Served) -> Iterator[OpenPage]:
         color_scheme: str = "light",
         motion: str = "no-preference",
         locale: str = "en-GB",
+        beside: Page | None = None,
         **options: Any,
     ) -> Page:
-        page = pages.take(size, script, color_scheme, motion, locale=locale, **options)
-        opened.append(page)
-        console.hear(page)
+        if beside:
+            page = beside.context.new_page()
+        else:
+            page = pages.take(size, script, color_scheme, motion, locale=locale, **options)
+            opened.append(page)
+            console.hear(page)
         page.goto(served.address + path)
         if ready:
             page.wait_for_selector(".ready .node")
@@ -213,27 +217,6 @@ def open_page(pages: Pages, served: Served) -> Iterator[OpenPage]:
     for page in opened:
         pages.give_back(page)
     assert not console.complaints
-
-
-class Room:
-    """A room of one's own, and the API to it."""
-
-    def __init__(self, served: Served, **config: Any) -> None:
-        made = served.make(config={"seed": 3} | config)
-        self.served = served
-        self.id, self.token = made["id"], made["token"]
-        self.driver = f"{made['url']}#driver={self.token}"
-        self.viewer = made["url"]
-
-    def command(self, text: str) -> dict[str, Any]:
-        answer = self.served.http.post(
-            f"/api/rooms/{self.id}/commands",
-            json={"text": text},
-            headers={"Authorization": f"Bearer {self.token}"},
-        )
-        assert answer.status_code == 200, answer.text
-        done: dict[str, Any] = answer.json()
-        return done
 
 
 @pytest.fixture

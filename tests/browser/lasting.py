@@ -12,9 +12,9 @@ from typing import Any
 
 from playwright.sync_api import Page
 
-from tests.browser.conftest import WIDE, Console, Room
+from tests.browser.conftest import Console
 from tests.browser.pages import Pages
-from tests.serving import Served
+from tests.browser.sizes import WIDE
 
 
 @contextmanager
@@ -30,25 +30,6 @@ def kept_open(
     console.leave(page)
     pages.give_back(page)
     assert not console.complaints
-
-
-def room_at(served: Served, milliseconds: int, playing: bool = False, **config: Any) -> Room:
-    """A room that is at this moment of its run already when somebody comes."""
-    room = Room(served, **config)
-    branch = served.hub.rooms[room.id].tree.current
-
-    def go() -> None:
-        branch.playing = playing
-        branch.timeline.advance(milliseconds * 1000)
-
-    served.inside(go)
-    return room
-
-
-def quiet(room: Room) -> None:
-    """Somebody has just acted, so the room begins nothing by itself."""
-    for mode in ("manual", "auto"):
-        room.command(f"network {mode}")
 
 
 def leads_to(page: Page, click: Callable[[], None]) -> str:

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from playwright.sync_api import Page
 
-from tests.browser.pages import drawn
+from tests.people.controls import drawn
 
 SCRIPT = Path(__file__).with_suffix(".js").read_text(encoding="utf-8")
 MORE_FRAMES = "() => { requestAnimationFrame = draw => setTimeout(() => draw(performance.now()), 40); }"

@@ -7,10 +7,10 @@ import re
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from tests.browser.conftest import OpenPage, Room
-from tests.browser.lasting import quiet, room_at
-from tests.browser.pages import DETAILS_ON, open_layers, show
-from tests.browser.spoken import FOCUS_FAULT, LISTENING, wait_to_hear
+from tests.browser.conftest import OpenPage
+from tests.people.controls import DETAILS_ON, open_layers, show
+from tests.people.rooms import Room, quiet, room_at
+from tests.people.spoken import FOCUS_FAULT, LISTENING, wait_to_hear
 from tests.serving import Served
 
 

@@ -7,7 +7,8 @@ from playwright.sync_api import Page, expect
 
 from app.teach.classes import session
 from app.teach.classes.events import NO_LIMIT
-from tests.browser.desk import (
+from tests.browser.test_class_practice import answer
+from tests.people.desk import (
     begin_with_details,
     button,
     choose_answer,
@@ -17,9 +18,8 @@ from tests.browser.desk import (
     text,
     unfold,
 )
-from tests.browser.held import CONTEXT, crash, on_lesson, on_plan, on_room, tell_to_the_end
-from tests.browser.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
-from tests.browser.test_class_practice import answer
+from tests.people.held import CONTEXT, crash, on_lesson, on_plan, on_room, tell_to_the_end
+from tests.people.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
 from tests.teach.classes.homework import Homework
 from tests.teach.classes.images import picture
 

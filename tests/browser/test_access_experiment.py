@@ -7,12 +7,12 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from app.texts import catalogue
-from tests.browser.hands import STEP_PACE, Hands
-from tests.browser.held import CONTEXT
-from tests.browser.pages import large_button
-from tests.browser.spoken import LISTENING, spoken, wait_to_hear
 from tests.browser.test_link_order import OTHER_ENDING
 from tests.browser.test_released_experiments import read_until
+from tests.people.controls import large_button
+from tests.people.hands import STEP_PACE, Hands
+from tests.people.held import CONTEXT
+from tests.people.spoken import LISTENING, spoken, wait_to_hear
 from tests.released.stored import EXPERIMENTS
 
 TEXTS = catalogue("en", "hands")

@@ -5,12 +5,12 @@ from itertools import pairwise
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import PHONE, OpenPage
-from tests.browser.moves import play
-from tests.browser.pages import in_header, text_of
-from tests.browser.sizes import LAPTOP
-from tests.browser.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
+from tests.browser.conftest import OpenPage
+from tests.browser.sizes import LAPTOP, PHONE
 from tests.browser.test_lessons import RAFT, card, lesson, to_the_end
+from tests.people.controls import in_header, text_of
+from tests.people.moves import play
+from tests.people.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
 
 RESULTS_ONLY = f"{LISTENING}; localStorage['quorumscope.announce'] = 'result';"
 

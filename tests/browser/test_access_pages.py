@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.sizes import PHONE
-from tests.browser.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
+from tests.people.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
 
 PAGES = (
     *("/", "/protocols", "/lessons", "/lessons/2pc-blocks/text", "/foundations", "/models", "/cap"),

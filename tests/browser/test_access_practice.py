@@ -7,11 +7,11 @@ from playwright.sync_api import expect
 
 from app.learn.levels.shelf import level_named
 from app.learn.practice.registry import KINDS
-from tests.browser.pages import like, text_of
 from tests.browser.sizes import LAPTOP
-from tests.browser.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
 from tests.browser.test_looks import nothing_serious_in_any_theme
 from tests.browser.test_practice import answer, key_of
+from tests.people.controls import like, text_of
+from tests.people.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
 
 SITTING = "JSON.parse(sessionStorage['quorumscope.exam.sitting'])"
 

@@ -6,9 +6,9 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import OpenPage
-from tests.browser.moves import to_whole_room
-from tests.browser.spoken import LISTENING, MAGNIFIED, wait_to_hear
 from tests.browser.test_lessons import RAFT, lesson
+from tests.people.moves import to_whole_room
+from tests.people.spoken import LISTENING, MAGNIFIED, wait_to_hear
 
 pytestmark = pytest.mark.slow
 

@@ -8,9 +8,9 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import OpenPage
-from tests.browser.held import PLAYHEAD
-from tests.browser.lasting import room_at
-from tests.browser.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
+from tests.people.held import PLAYHEAD
+from tests.people.rooms import room_at
+from tests.people.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
 from tests.serving import Served
 
 CRASHED = re.compile(r"\bcrashed\b")

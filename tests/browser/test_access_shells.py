@@ -4,9 +4,9 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import OpenPage
-from tests.browser.moves import address_of, play
-from tests.browser.spoken import LISTENING, MAGNIFIED, spoken, wait_to_hear
 from tests.browser.test_lessons import lesson, to_the_end
+from tests.people.moves import address_of, play
+from tests.people.spoken import LISTENING, MAGNIFIED, spoken, wait_to_hear
 from tests.serving import Served
 
 pytestmark = pytest.mark.slow

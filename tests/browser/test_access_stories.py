@@ -8,12 +8,12 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import OpenPage
-from tests.browser.hands import GO_ON
-from tests.browser.lasting import quiet, room_at
-from tests.browser.moves import address_of, play
-from tests.browser.pages import large_button
-from tests.browser.spoken import LISTENING, spoken, wait_to_hear
 from tests.browser.test_quiet import open_quiet
+from tests.people.controls import large_button
+from tests.people.hands import GO_ON
+from tests.people.moves import address_of, play
+from tests.people.rooms import quiet, room_at
+from tests.people.spoken import LISTENING, spoken, wait_to_hear
 from tests.serving import Served
 
 pytestmark = pytest.mark.slow

@@ -5,8 +5,10 @@ import re
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from tests.browser.conftest import PHONE, OpenPage, Room
-from tests.browser.pages import DETAILS_ON, show, skip_to_result, text_of
+from tests.browser.conftest import OpenPage
+from tests.browser.sizes import PHONE
+from tests.people.controls import DETAILS_ON, show, skip_to_result, text_of
+from tests.people.rooms import Room
 from tests.serving import Served
 from tests.zookeeper.live import eventually
 

@@ -6,9 +6,11 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from app.texts import catalogue
-from tests.browser.conftest import PHONE, OpenPage
-from tests.browser.pages import barriers, in_header
+from tests.browser.conftest import OpenPage
+from tests.browser.pages import barriers
+from tests.browser.sizes import PHONE
 from tests.learn.invent.test_guide import WINNING
+from tests.people.controls import in_header
 from tests.serving import Served
 from tests.teach.courses.term import Term
 

@@ -7,8 +7,9 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import PHONE, WIDE, OpenPage
+from tests.browser.conftest import OpenPage
 from tests.browser.pages import check_looks
+from tests.browser.sizes import PHONE, WIDE
 from tests.serving import Served
 
 KEYS = re.compile(r"\b(?:home|pages|player|cap)\.[a-z0-9][\w.-]*|\{\w+\}")

@@ -4,9 +4,9 @@ import pytest
 from playwright.sync_api import expect
 
 from app.teach.classes.watched import experiments_of
-from tests.browser.desk import begin, main_button, press, text
-from tests.browser.held import crash, on_lesson
-from tests.browser.pages import large_button, show_me
+from tests.people.controls import large_button, show_me
+from tests.people.desk import begin, main_button, press, text
+from tests.people.held import crash, on_lesson
 from tests.serving import wait_until
 
 NOTE_LABELS = """

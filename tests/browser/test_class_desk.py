@@ -4,9 +4,9 @@ import pytest
 from playwright.sync_api import expect
 
 from app.texts import full_catalogue
-from tests.browser.held import on_plan, on_room
 from tests.browser.pages import barriers
 from tests.browser.sizes import LAPTOP, viewport
+from tests.people.held import on_plan, on_room
 from tests.serving import wait_until
 
 TEXTS = full_catalogue("en")

@@ -8,8 +8,8 @@ import pytest
 from playwright.sync_api import expect
 
 from app.web.experiment_links import read_experiment
-from tests.browser.held import PLAYHEAD, on_plan
 from tests.browser.test_class_experiments import END, caption, forward, press, read_to_the_end
+from tests.people.held import PLAYHEAD, on_plan
 from tests.serving import wait_until
 
 LINKS = json.loads(Path(__file__).with_name("class-links.json").read_text(encoding="utf-8"))

@@ -6,11 +6,11 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import Room
-from tests.browser.hands import STEP_PACE, Hands
-from tests.browser.held import CONTEXT, PLAYHEAD, Held, crash, on_plan, on_room
 from tests.browser.sizes import LAPTOP, PHONE
 from tests.browser.test_evening import go_to_screen
+from tests.people.hands import STEP_PACE, Hands
+from tests.people.held import CONTEXT, PLAYHEAD, Held, crash, on_plan, on_room
+from tests.people.rooms import Room
 from tests.released.stored import EXPERIMENTS, HERE
 from tests.serving import wait_until
 from tests.teach.classes.test_plan import packed

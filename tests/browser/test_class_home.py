@@ -3,11 +3,11 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import Room
-from tests.browser.hands import STEP_PACE
-from tests.browser.held import Held, crash, on_room
 from tests.browser.sizes import LAPTOP, PHONE
 from tests.browser.test_class_experiments import ON_ONE_FOLLOWER, caption, forward, press, read_to_the_end
+from tests.people.hands import STEP_PACE
+from tests.people.held import Held, crash, on_room
+from tests.people.rooms import Room
 
 
 def end_class(lead):

@@ -6,9 +6,10 @@ import zlib
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.held import on_plan, on_room
-from tests.browser.pages import dress, switch_details
+from tests.browser.pages import dress
 from tests.browser.sizes import LAPTOP, PROJECTOR
+from tests.people.controls import switch_details
+from tests.people.held import on_plan, on_room
 
 pytestmark = pytest.mark.slow
 

@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from app.texts import full_catalogue
-from tests.browser.held import on_plan
+from tests.people.held import on_plan
 from tests.serving import wait_until
 
 TEXTS = full_catalogue("en")

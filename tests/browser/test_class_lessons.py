@@ -8,9 +8,11 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from app.texts import catalogue, full_catalogue
-from tests.browser.conftest import PHONE, OpenPage
-from tests.browser.held import CONTEXT, CRASHED, PLAYHEAD, TIME, crash, on_lesson, solve
-from tests.browser.pages import barriers, choose, switch_details
+from tests.browser.conftest import OpenPage
+from tests.browser.pages import barriers
+from tests.browser.sizes import PHONE
+from tests.people.controls import choose, switch_details
+from tests.people.held import CONTEXT, CRASHED, PLAYHEAD, TIME, crash, on_lesson, solve
 from tests.serving import Served
 
 

@@ -6,11 +6,13 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import OpenPage, Room
-from tests.browser.desk import ask
-from tests.browser.held import PLAYHEAD, Held, crash, on_room
-from tests.browser.pages import barriers, large_button, open_class
+from tests.browser.conftest import OpenPage
+from tests.browser.pages import barriers
 from tests.limits import report_over
+from tests.people.controls import large_button, open_class
+from tests.people.desk import ask
+from tests.people.held import PLAYHEAD, Held, crash, on_room
+from tests.people.rooms import Room
 from tests.serving import Served
 
 CONTROLS = ":is(a, button, input, select, summary, [role=button]):visible"

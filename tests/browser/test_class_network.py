@@ -4,8 +4,8 @@ import pytest
 from playwright.sync_api import expect
 
 from app.own_address import Interface
-from tests.browser.held import on_plan
 from tests.browser.test_class_experiments import END
+from tests.people.held import on_plan
 
 
 @pytest.fixture

@@ -4,10 +4,10 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from app.teach.classes.events import LEAD, Ask
-from tests.browser.desk import begin, button, choose_answer, press, reveal, reveal_unanswered, text
-from tests.browser.held import CONTEXT, CRASHED, Held, crash, on_lesson, on_plan, tell_to_the_end
-from tests.browser.spoken import LISTENING, spoken, wait_to_hear
 from tests.browser.test_access_class import LAPTOP_MAGNIFIED, QUESTION, SLIDE, times_heard
+from tests.people.desk import begin, button, choose_answer, press, reveal, reveal_unanswered, text
+from tests.people.held import CONTEXT, CRASHED, Held, crash, on_lesson, on_plan, tell_to_the_end
+from tests.people.spoken import LISTENING, spoken, wait_to_hear
 
 pytestmark = [pytest.mark.slow, pytest.mark.patience(60)]
 

@@ -5,10 +5,10 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.desk import begin, button, main_button, press, reveal, text
-from tests.browser.held import PLAYHEAD, crash, on_lesson, on_plan, skip_prediction
-from tests.browser.spoken import LISTENING, wait_to_hear
 from tests.browser.test_access_class import LAPTOP_MAGNIFIED
+from tests.people.desk import begin, button, main_button, press, reveal, text
+from tests.people.held import PLAYHEAD, crash, on_lesson, on_plan, skip_prediction
+from tests.people.spoken import LISTENING, wait_to_hear
 
 pytestmark = pytest.mark.slow
 

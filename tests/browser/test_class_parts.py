@@ -3,10 +3,10 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.desk import button, press, text
-from tests.browser.held import CONTEXT, crash, on_lesson, on_plan
-from tests.browser.spoken import LISTENING, wait_to_hear
 from tests.browser.test_access_class import times_heard
+from tests.people.desk import button, press, text
+from tests.people.held import CONTEXT, crash, on_lesson, on_plan
+from tests.people.spoken import LISTENING, wait_to_hear
 
 pytestmark = pytest.mark.slow
 

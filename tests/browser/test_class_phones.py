@@ -4,7 +4,7 @@ from playwright.sync_api import expect
 
 from app.teach.classes.events import LEAD, Answer, Ask, End, Reveal, Share, Write
 from app.texts import full_catalogue
-from tests.browser.held import on_plan, on_room
+from tests.people.held import on_plan, on_room
 
 TEXTS = full_catalogue("en")
 SLEEPY = """{

@@ -3,8 +3,8 @@
 from playwright.sync_api import Page, expect
 
 from app.texts import full_catalogue
-from tests.browser.held import on_plan, on_room
-from tests.browser.pages import switch_details
+from tests.people.controls import switch_details
+from tests.people.held import on_plan, on_room
 
 TEXTS = full_catalogue("en")
 QUESTION = {

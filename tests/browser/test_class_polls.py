@@ -7,9 +7,9 @@ from playwright.sync_api import Page, expect
 
 from app.teach.classes.events import LEAD, Ask
 from tests.browser.conftest import OpenPage
-from tests.browser.desk import button, main_button, reveal_unanswered, text
-from tests.browser.held import CONTEXT, on_plan
 from tests.browser.test_class_pace import TWO_LEADERS
+from tests.people.desk import button, main_button, reveal_unanswered, text
+from tests.people.held import CONTEXT, on_plan
 from tests.serving import Served
 from tests.teach.courses.term import LAB, Term, get
 

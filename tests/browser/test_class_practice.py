@@ -6,10 +6,10 @@ import zlib
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.desk import begin_with_details, button, end_class, reveal, text
-from tests.browser.held import on_lesson, on_plan, on_room
-from tests.browser.levels import press_move
 from tests.browser.sizes import LAPTOP, viewport
+from tests.people.desk import begin_with_details, button, end_class, reveal, text
+from tests.people.held import on_lesson, on_plan, on_room
+from tests.people.levels import press_move
 
 ROUND = {"kind": "practice", "minutes": 5, "skill": "raft-electable"}
 

@@ -4,12 +4,12 @@ import pytest
 from playwright.sync_api import expect
 
 from app.texts import full_catalogue
-from tests.browser.held import PLAYHEAD, Held, on_plan
-from tests.browser.pages import large_button
 from tests.browser.sizes import LAPTOP
 from tests.browser.test_class_endings import LINKS
 from tests.browser.test_class_experiments import caption, forward, read_to_the_end
 from tests.browser.test_class_tabs import SLIDE, button, tab
+from tests.people.controls import large_button
+from tests.people.held import PLAYHEAD, Held, on_plan
 from tests.serving import wait_until
 
 TEXTS = full_catalogue("en")

@@ -6,10 +6,10 @@ from playwright.sync_api import expect
 from app.teach.classes.events import LEAD, Ask
 from app.teach.classes.wording import Wording
 from app.texts import full_catalogue
-from tests.browser.conftest import Room
-from tests.browser.held import on_room
 from tests.browser.sizes import LAPTOP, viewport
 from tests.browser.test_classes import BLOCKED
+from tests.people.held import on_room
+from tests.people.rooms import Room
 
 pytestmark = pytest.mark.ci
 TEXTS = full_catalogue("en")

@@ -3,8 +3,8 @@
 from playwright.sync_api import expect
 
 from app.teach.classes.plan import ready_plans
-from tests.browser.held import on_plan
 from tests.browser.test_class_tabs import button
+from tests.people.held import on_plan
 
 
 def slide(text, **more):

@@ -8,9 +8,9 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import OpenPage
-from tests.browser.desk import button, end_class, text, unfold
-from tests.browser.held import Held, crash, on_lesson, on_plan
 from tests.browser.test_evening import LESSON, QUESTION
+from tests.people.desk import button, end_class, text, unfold
+from tests.people.held import Held, crash, on_lesson, on_plan
 from tests.serving import Served
 from tests.teach.classes.images import picture
 

@@ -3,11 +3,11 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.hands import STEP_PACE
-from tests.browser.held import CONTEXT, on_plan
 from tests.browser.sizes import LAPTOP
 from tests.browser.test_class_experiments import END, caption, forward, press, run_to_its_end
 from tests.browser.test_released_experiments import read_until
+from tests.people.hands import STEP_PACE
+from tests.people.held import CONTEXT, on_plan
 from tests.released.stored import EXPERIMENTS
 
 FORECASTS = ("stale", "can miss", "W + R")

@@ -3,8 +3,8 @@
 from playwright.sync_api import expect
 
 from app.texts import full_catalogue
-from tests.browser.held import CRASHED, on_plan
 from tests.browser.test_class_endings import LINKS
+from tests.people.held import CRASHED, on_plan
 
 SLIDE = {"kind": "slide", "minutes": 5, "text": {"en": "# Why agree?"}}
 VOTE = {"kind": "question", "minutes": 5, "ask": "choices", "text": {"en": "Who decides?"}}

@@ -8,8 +8,11 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import PHONE, OpenPage, Room
-from tests.browser.desk import (
+from tests.browser.conftest import OpenPage
+from tests.browser.pages import barriers
+from tests.browser.sizes import PHONE
+from tests.people.controls import open_class
+from tests.people.desk import (
     ask,
     begin_with_details,
     button,
@@ -19,8 +22,8 @@ from tests.browser.desk import (
     text,
     unfold,
 )
-from tests.browser.held import PAUSED, Held, on_room
-from tests.browser.pages import barriers, open_class
+from tests.people.held import PAUSED, Held, on_room
+from tests.people.rooms import Room
 from tests.serving import wait_until
 
 

@@ -5,11 +5,12 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import PHONE, WIDE, OpenPage
-from tests.browser.hands import GO_ON
-from tests.browser.lasting import room_at
-from tests.browser.pages import choose, text_of
+from tests.browser.conftest import OpenPage
+from tests.browser.sizes import PHONE, WIDE
 from tests.browser.test_room import commands
+from tests.people.controls import choose, text_of
+from tests.people.hands import GO_ON
+from tests.people.rooms import room_at
 from tests.serving import Served
 
 

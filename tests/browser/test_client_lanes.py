@@ -2,7 +2,7 @@
 
 from playwright.sync_api import expect
 
-from tests.browser.conftest import PHONE
+from tests.browser.sizes import PHONE
 from tests.browser.test_lessons import lesson, to_the_end
 
 

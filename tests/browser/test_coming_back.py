@@ -2,8 +2,8 @@
 
 from playwright.sync_api import expect
 
-from tests.browser.hands import STEP_PACE, Hands
-from tests.browser.held import CONTEXT
+from tests.people.hands import STEP_PACE, Hands
+from tests.people.held import CONTEXT
 
 
 def test_a_restored_tab_and_its_duplicate_both_undo_start_over(open_page, served):

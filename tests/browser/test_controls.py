@@ -7,9 +7,11 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import PHONE, OpenPage
-from tests.browser.lasting import room_at
-from tests.browser.pages import DETAILS_ON, dress, in_header, open_layers, text_of
+from tests.browser.conftest import OpenPage
+from tests.browser.pages import dress
+from tests.browser.sizes import PHONE
+from tests.people.controls import DETAILS_ON, in_header, open_layers, text_of
+from tests.people.rooms import room_at
 from tests.serving import Served
 
 SEVEN = ["raft", "zookeeper", "quorum", "multi-paxos", "paxos", "2pc", "3pc"]

@@ -7,9 +7,9 @@ import pytest
 import segno
 from playwright.sync_api import Browser, Page, expect
 
-from tests.browser.conftest import OpenPage, Room
-from tests.browser.lasting import room_at
-from tests.browser.pages import open_layers, room_of, share, show, switch_details, text_of
+from tests.browser.conftest import OpenPage
+from tests.people.controls import open_layers, room_of, share, show, switch_details, text_of
+from tests.people.rooms import Room, room_at
 from tests.serving import Served, serving
 
 PLAIN_HTTP = "delete Navigator.prototype.clipboard;"

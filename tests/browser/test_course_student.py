@@ -9,12 +9,13 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from app.learn.levels.shelf import level_named
-from tests.browser.conftest import PHONE, WIDE
-from tests.browser.levels import press_move
-from tests.browser.moves import play, to_screen
-from tests.browser.pages import barriers, check_looks, in_header
+from tests.browser.pages import barriers, check_looks
+from tests.browser.sizes import PHONE, WIDE
 from tests.browser.test_lessons import having_read
 from tests.browser.test_workbench import PROMISE, START_MS, change
+from tests.people.controls import in_header
+from tests.people.levels import press_move
+from tests.people.moves import play, to_screen
 from tests.serving import Served
 from tests.teach.courses.term import LAB, PLAN, SKILL, Term, in_days
 

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from tests.browser.pages import said_of
+from tests.people.controls import said_of
 from tests.serving import serving
 
 RELEASED = Path(__file__).parent.parent / "released" / "lens"

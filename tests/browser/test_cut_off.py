@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import Browser, expect
 
 from tests.browser.conftest import OpenPage
-from tests.browser.moves import address_of
+from tests.people.moves import address_of
 from tests.serving import Served
 from tests.sweeping import sampled
 

@@ -3,9 +3,9 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.held import CONTEXT, crash, on_lesson, skip_prediction
-from tests.browser.pages import text_of
 from tests.browser.test_predictions import expect_quiet, quieten
+from tests.people.controls import text_of
+from tests.people.held import CONTEXT, crash, on_lesson, skip_prediction
 
 COMING, PREDICT = text_of("story.next"), text_of("class.predict.ask")
 DELAY_COMMANDS = f"""() => {{

@@ -13,9 +13,9 @@ from playwright.sync_api import Browser, Page, expect
 
 import quorumscope
 from tests.browser.conftest import OpenPage, complains
-from tests.browser.hands import GO_ON
-from tests.browser.pages import at_rest, drawn, from_menu, text_of
 from tests.browser.sizes import LAPTOP
+from tests.people.controls import at_rest, drawn, from_menu, text_of
+from tests.people.hands import GO_ON
 from tests.serving import Served, hosting, serving
 
 

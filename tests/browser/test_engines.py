@@ -13,8 +13,8 @@ import pytest
 from PIL import Image
 
 from tests.browser.engines import RIGHT, Engine, started
-from tests.browser.lasting import room_at
 from tests.needs import need
+from tests.people.rooms import room_at
 from tests.serving import PATIENCE, Served, hosting
 
 WORDS = "document.querySelector('.caption-words')?.textContent ?? ''"

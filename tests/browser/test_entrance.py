@@ -3,9 +3,9 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.moves import to_screen
 from tests.browser.pages import barriers
 from tests.browser.test_lessons import having_read, lesson
+from tests.people.moves import to_screen
 
 NOTE = "async it => (await import('/static/js/learn/progress/store.js')).progress.note(...it)"
 

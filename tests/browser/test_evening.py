@@ -10,10 +10,11 @@ from typing import Any
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from tests.browser.conftest import PHONE, WIDE, OpenPage
-from tests.browser.desk import button, end_class, reveal, reveal_unanswered, text, unfold
-from tests.browser.held import CRASHED, Held, on_lesson, on_plan, skip_prediction
+from tests.browser.conftest import OpenPage
 from tests.browser.pages import barriers, check_looks
+from tests.browser.sizes import PHONE, WIDE
+from tests.people.desk import button, end_class, reveal, reveal_unanswered, text, unfold
+from tests.people.held import CRASHED, Held, on_lesson, on_plan, skip_prediction
 from tests.serving import Served
 from tests.teach.classes.images import picture
 

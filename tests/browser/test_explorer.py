@@ -7,11 +7,11 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import OpenPage, Room
-from tests.browser.lasting import room_at
-from tests.browser.pages import show
+from tests.browser.conftest import OpenPage
 from tests.browser.sizes import LAPTOP
 from tests.browser.test_zookeeper import CALM, act, exported, row, show_tools
+from tests.people.controls import show
+from tests.people.rooms import Room, room_at
 from tests.serving import Served
 from tests.zookeeper.live import eventually
 

@@ -5,8 +5,8 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.held import on_lesson
-from tests.browser.moves import to_screen
+from tests.people.held import on_lesson
+from tests.people.moves import to_screen
 
 IN_ORDER = re.compile("n5.*Its history is older.*answer.*n4.*The newest history comes first", re.DOTALL)
 

@@ -5,12 +5,12 @@ import pytest
 from playwright.sync_api import expect
 
 from app.teach.classes.plan import ready_plans
-from tests.browser.held import on_plan
 from tests.browser.pages import check_looks
 from tests.browser.sizes import LAPTOP, PHONE
 from tests.browser.test_evening import choose_part, editor_of
 from tests.browser.test_lecture import TEXTS, click
 from tests.browser.test_plan_typing import QUESTION, stored_parts
+from tests.people.held import on_plan
 
 
 def slide(text):

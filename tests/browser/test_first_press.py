@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.browser.conftest import PHONE
-from tests.browser.held import PLAYHEAD
+from tests.browser.sizes import PHONE
+from tests.people.held import PLAYHEAD
 
 NO_LONG_TIMERS = """;{
   const later = setTimeout;

@@ -9,17 +9,10 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import PHONE, OpenPage, Room
-from tests.browser.lasting import quiet, room_at
-from tests.browser.pages import (
-    DETAILS_ON,
-    drawn,
-    large_button,
-    like,
-    open_layers,
-    skip_to_result,
-    text_of,
-)
+from tests.browser.conftest import OpenPage
+from tests.browser.sizes import PHONE
+from tests.people.controls import DETAILS_ON, drawn, large_button, like, open_layers, skip_to_result, text_of
+from tests.people.rooms import Room, quiet, room_at
 from tests.serving import Served
 from tests.sweeping import sampled
 from tests.zookeeper.live import eventually

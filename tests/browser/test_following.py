@@ -7,9 +7,10 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import OpenPage, Room
-from tests.browser.desk import begin_with_details, button, text
-from tests.browser.held import PAUSED, Held, on_room
+from tests.browser.conftest import OpenPage
+from tests.people.desk import begin_with_details, button, text
+from tests.people.held import PAUSED, Held, on_room
+from tests.people.rooms import Room
 
 EVENT = "() => Number(/event (\\d+)/.exec(document.querySelector('.caption-source').textContent)?.[1])"
 

@@ -6,11 +6,12 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from app.texts import catalogue
-from tests.browser.hands import STEP_PACE, Hands
-from tests.browser.held import CONTEXT
-from tests.browser.pages import FIRST_ACTION, at_rest, dress, large_button, switch_details
+from tests.browser.pages import dress
 from tests.browser.sizes import PHONE
-from tests.browser.spoken import LISTENING, spoken, wait_to_hear
+from tests.people.controls import FIRST_ACTION, at_rest, large_button, switch_details
+from tests.people.hands import STEP_PACE, Hands
+from tests.people.held import CONTEXT
+from tests.people.spoken import LISTENING, spoken, wait_to_hear
 
 TEXTS = catalogue("en", "hands")
 SHORT_LAPTOP = (1366, 640)

@@ -9,8 +9,10 @@ from playwright.sync_api import Page, Route, expect
 
 from app.sim.expectations import run_scenario
 from app.sim.scenario import shipped_scenario
-from tests.browser.conftest import PHONE, WIDE, OpenPage
-from tests.browser.pages import at_rest, check_looks, dress
+from tests.browser.conftest import OpenPage
+from tests.browser.pages import check_looks, dress
+from tests.browser.sizes import PHONE, WIDE
+from tests.people.controls import at_rest
 from tests.serving import Served
 
 KEYS = re.compile(r"\b(?:home|pages|player|foundations)\.[a-z0-9][\w.-]*|\{\w+\}")

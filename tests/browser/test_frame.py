@@ -7,13 +7,14 @@ from playwright.sync_api import expect
 
 from app.teach.classes.events import LEAD, Ask
 from tests.browser.conftest import OpenPage
-from tests.browser.held import on_room
-from tests.browser.lasting import quiet, room_at
-from tests.browser.pages import drawn, dress, from_menu, in_header
+from tests.browser.pages import dress
 from tests.browser.phone import Phone
-from tests.browser.shop import rest, touch
 from tests.browser.sizes import LAPTOP, PHONE, PHONES, SIDEWAYS, SMALL_PHONE, Size
 from tests.browser.test_phones import NEXT, open_phone
+from tests.people.controls import drawn, from_menu, in_header
+from tests.people.held import on_room
+from tests.people.rooms import quiet, room_at
+from tests.people.shop import rest, touch
 from tests.serving import Served
 
 

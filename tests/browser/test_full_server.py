@@ -9,9 +9,11 @@ from playwright.sync_api import Page, expect
 
 from app.sim.errors import Refused
 from app.texts import full_catalogue
-from tests.browser.conftest import PATIENCE_MS, WIDE, OpenPage
-from tests.browser.held import CRASHED, on_lesson, solve
-from tests.browser.pages import Pages, skip_to_result
+from tests.browser.conftest import PATIENCE_MS, OpenPage
+from tests.browser.pages import Pages
+from tests.browser.sizes import WIDE
+from tests.people.controls import skip_to_result
+from tests.people.held import CRASHED, on_lesson, solve
 from tests.serving import Served, serving, wait_until
 
 START_MS = 4 * PATIENCE_MS

@@ -12,9 +12,11 @@ from playwright.sync_api import Page, expect
 from app.sim.previews import first_room
 from app.web.compare import WORST
 from protocols.registry import PROTOCOLS
-from tests.browser.conftest import PHONE, OpenPage
+from tests.browser.conftest import OpenPage
 from tests.browser.lasting import kept_open, leads_to
-from tests.browser.pages import Pages, at_rest, text_of
+from tests.browser.pages import Pages
+from tests.browser.sizes import PHONE
+from tests.people.controls import at_rest, text_of
 from tests.serving import Served
 
 KEYS = re.compile(r"\b(?:home|pages|compare|museum|mutant|law|protocol)\.[a-z0-9][\w.-]*|\{\w+\}")

@@ -4,10 +4,10 @@ import pytest
 from playwright.sync_api import expect
 
 from app.texts import catalogue
-from tests.browser.hands import GO_ON, STEP_PACE, Hands
-from tests.browser.held import CONTEXT, on_lesson
-from tests.browser.pages import from_menu, switch_details
 from tests.browser.sizes import LAPTOP, PHONE
+from tests.people.controls import from_menu, switch_details
+from tests.people.hands import GO_ON, STEP_PACE, Hands
+from tests.people.held import CONTEXT, on_lesson
 
 TEXTS = catalogue("en", "hands", "branched")
 MAX_TOUCHES = 10

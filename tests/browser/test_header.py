@@ -7,10 +7,11 @@ from playwright.sync_api import Page, expect
 
 from app.texts import full_catalogue
 from tests.browser.conftest import OpenPage
-from tests.browser.held import on_room
-from tests.browser.lasting import room_at
-from tests.browser.pages import barriers, dress, from_menu, show_me
+from tests.browser.pages import barriers, dress
 from tests.browser.sizes import LAPTOP, PHONE, Size
+from tests.people.controls import from_menu, show_me
+from tests.people.held import on_room
+from tests.people.rooms import room_at
 from tests.serving import Served, serving
 from tests.sweeping import sampled
 

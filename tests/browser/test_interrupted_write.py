@@ -3,10 +3,10 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.hands import Hands
-from tests.browser.held import CONTEXT
 from tests.browser.sizes import LAPTOP
-from tests.browser.spoken import LISTENING, spoken
+from tests.people.hands import Hands
+from tests.people.held import CONTEXT
+from tests.people.spoken import LISTENING, spoken
 
 NOTE_FRAMES = """ctx => {
   Object.assign(window, {wasDown: false, written: []});

@@ -8,10 +8,11 @@ from typing import Any
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import OpenPage, Room
-from tests.browser.held import TIME
-from tests.browser.pages import show
+from tests.browser.conftest import OpenPage
 from tests.browser.test_panels_room import branch_of
+from tests.people.controls import show
+from tests.people.held import TIME
+from tests.people.rooms import Room
 from tests.serving import Served
 
 MakeRoom = Callable[..., Room]

@@ -5,10 +5,11 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import PHONE, PROJECTOR, OpenPage
-from tests.browser.desk import button, main_button, text, unfold
-from tests.browser.held import on_lesson
+from tests.browser.conftest import OpenPage
 from tests.browser.pages import barriers
+from tests.browser.sizes import PHONE, PROJECTOR
+from tests.people.desk import button, main_button, text, unfold
+from tests.people.held import on_lesson
 from tests.serving import Served
 
 

@@ -5,10 +5,10 @@ from playwright.sync_api import expect
 
 from app.teach.classes.events import LEAD, Ask, Present
 from app.texts import full_catalogue
-from tests.browser.desk import unfold
-from tests.browser.held import CRASHED, on_plan
 from tests.browser.pages import barriers
 from tests.browser.test_evening import editor_of, go_to_screen
+from tests.people.desk import unfold
+from tests.people.held import CRASHED, on_plan
 from tests.serving import wait_until
 
 TEXTS = full_catalogue("en")

@@ -17,10 +17,11 @@ from app.texts import add_texts, full_catalogue
 from protocols.actor import FAMILIES, Actor, Effects, Message, Rule, Span, State, Volatile
 from protocols.client import ClientReply, ClientRequest
 from protocols.registry import PROTOCOLS, Protocol
-from tests.browser.conftest import PHONE, Js, OpenPage, Room
-from tests.browser.lasting import room_at
-from tests.browser.pages import DETAILS_ON, choose, drawn, said_of, share, text_of
+from tests.browser.conftest import Js, OpenPage
+from tests.browser.sizes import PHONE
 from tests.browser.test_panels_room import branch_of
+from tests.people.controls import DETAILS_ON, choose, drawn, said_of, share, text_of
+from tests.people.rooms import Room, room_at
 from tests.serving import Served
 
 MakeRoom = Callable[..., Room]

@@ -7,11 +7,12 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.browser.conftest import OpenPage
-from tests.browser.hands import STEP_PACE
-from tests.browser.held import on_lesson
-from tests.browser.moves import address_of, play
-from tests.browser.pages import at_rest, dress, switch_details
+from tests.browser.pages import dress
 from tests.browser.test_lessons import lesson
+from tests.people.controls import at_rest, switch_details
+from tests.people.hands import STEP_PACE
+from tests.people.held import on_lesson
+from tests.people.moves import address_of, play
 from tests.serving import Served, serving
 from tests.walk.people import People
 from tests.walk.screen import Notebook

@@ -9,10 +9,12 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from app.learn.lessons.lesson import HOME
-from tests.browser.conftest import PHONE, PROJECTOR, WIDE, OpenPage
-from tests.browser.moves import play, to_screen, to_whole_room
-from tests.browser.pages import Pages, at_rest, barriers, drawn, dress, in_header, room_of, text_of
+from tests.browser.conftest import OpenPage
+from tests.browser.pages import Pages, barriers, dress
+from tests.browser.sizes import PHONE, PROJECTOR, WIDE
 from tests.browser.test_looks import nothing_serious_in_any_theme
+from tests.people.controls import at_rest, drawn, in_header, room_of, text_of
+from tests.people.moves import play, to_screen, to_whole_room
 from tests.serving import Served, serving
 
 RAFT = "/lessons/raft-election"

@@ -5,11 +5,12 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import PHONE, OpenPage
-from tests.browser.moves import to_screen
-from tests.browser.pages import at_rest, text_of
+from tests.browser.conftest import OpenPage
+from tests.browser.sizes import PHONE
 from tests.browser.test_lessons import lesson, to_the_end
 from tests.limits import report_over
+from tests.people.controls import at_rest, text_of
+from tests.people.moves import to_screen
 
 pytestmark = pytest.mark.slow
 

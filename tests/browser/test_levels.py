@@ -4,9 +4,9 @@ import pytest
 from playwright.sync_api import expect
 
 from app.learn.levels.shelf import level_named
-from tests.browser.levels import press_move
-from tests.browser.pages import like, text_of
 from tests.browser.sizes import LAPTOP, PHONE
+from tests.people.controls import like, text_of
+from tests.people.levels import press_move
 
 OTHER_PROTOCOLS = (
     "three-and-two",

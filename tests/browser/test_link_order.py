@@ -3,10 +3,10 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.hands import STEP_PACE, Hands
-from tests.browser.held import CONTEXT
 from tests.browser.sizes import PHONE
 from tests.browser.test_released_experiments import read_until
+from tests.people.hands import STEP_PACE, Hands
+from tests.people.held import CONTEXT
 from tests.released.stored import EXPERIMENTS
 
 OTHER_ENDING = '.forward-button[data-action="hands.other-ending"]'

@@ -6,8 +6,8 @@ from base64 import urlsafe_b64decode
 
 from playwright.sync_api import expect
 
-from tests.browser.pages import from_menu, skip_to_result
 from tests.browser.sizes import LAPTOP
+from tests.people.controls import from_menu, skip_to_result
 from tests.serving import serving
 
 

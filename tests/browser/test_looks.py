@@ -8,23 +8,13 @@ from collections.abc import Callable, Iterator
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from tests.browser.conftest import PHONE, PROJECTOR, WIDE, OpenPage, Room
-from tests.browser.held import CONTEXT
-from tests.browser.lasting import kept_open, room_at
-from tests.browser.pages import (
-    DETAILS_ON,
-    Pages,
-    barriers,
-    centre,
-    choose,
-    drawn,
-    dress,
-    open_layers,
-    settled,
-    share,
-    switch_details,
-    text_of,
-)
+from tests.browser.conftest import OpenPage
+from tests.browser.lasting import kept_open
+from tests.browser.pages import Pages, barriers, centre, dress, settled
+from tests.browser.sizes import PHONE, PROJECTOR, WIDE
+from tests.people.controls import DETAILS_ON, choose, drawn, open_layers, share, switch_details, text_of
+from tests.people.held import CONTEXT
+from tests.people.rooms import Room, room_at
 from tests.serving import Served
 
 MakeRoom = Callable[..., Room]

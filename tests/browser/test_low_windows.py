@@ -6,10 +6,11 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import OpenPage
-from tests.browser.held import on_room
-from tests.browser.lasting import quiet, room_at
-from tests.browser.moves import address_of, play
-from tests.browser.pages import DETAILS_ON, dress, in_header, large_button
+from tests.browser.pages import dress
+from tests.people.controls import DETAILS_ON, in_header, large_button
+from tests.people.held import on_room
+from tests.people.moves import address_of, play
+from tests.people.rooms import quiet, room_at
 from tests.serving import Served
 
 SIDEWAYS = ((667, 331), (568, 320), (640, 280), (740, 304), (844, 340))

@@ -7,7 +7,8 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import PHONE, WIDE, OpenPage
+from tests.browser.conftest import OpenPage
+from tests.browser.sizes import PHONE, WIDE
 
 
 def open_map(open_page: OpenPage, size: tuple[int, int], number: int) -> Page:

@@ -5,8 +5,9 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import PHONE, WIDE, OpenPage
+from tests.browser.conftest import OpenPage
 from tests.browser.pages import dress
+from tests.browser.sizes import PHONE, WIDE
 
 CURES = {
     "primary": "Ask the primary",

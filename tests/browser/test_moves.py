@@ -12,7 +12,7 @@ from app.learn.lessons.lesson import read_lesson
 from app.learn.lessons.rounds import ALL_ROUNDS
 from app.learn.lessons.shelf import Shelf
 from tests.browser.conftest import OpenPage
-from tests.browser.moves import DOUBLE_PRESS_S, address_of, play
+from tests.people.moves import DOUBLE_PRESS_MS, address_of, play
 from tests.serving import Served
 
 PRESSES = {
@@ -164,7 +164,7 @@ def test_a_double_tap_is_one_press(open_page: OpenPage, served: Served) -> None:
     page = open_page(address_of(served, "saga/half"), motion="reduce")
     assert play(page, "@n2") == "lost"
     page.evaluate(DOUBLE_TAP)
-    time.sleep(DOUBLE_PRESS_S)
+    time.sleep(DOUBLE_PRESS_MS / 1000)
     assert play(page, "@n1") == "lost"  # after one step, it would be the right moment
 
 

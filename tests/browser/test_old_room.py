@@ -7,8 +7,8 @@ from playwright.sync_api import expect
 
 from app.rooms.resting import AWAKE_SECONDS
 from app.texts import full_catalogue
-from tests.browser.pages import DETAILS_ON
 from tests.browser.sizes import LAPTOP
+from tests.people.controls import DETAILS_ON
 from tests.serving import serving, wait_until
 
 

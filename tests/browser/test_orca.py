@@ -2,9 +2,9 @@
 
 import pytest
 
-from tests.browser.lasting import room_at
 from tests.browser.orca import listening
 from tests.browser.test_engines import WORDS, wait_for
+from tests.people.rooms import room_at
 
 pytestmark = [pytest.mark.slow, pytest.mark.needs("Firefox", "Orca")]
 

@@ -9,8 +9,9 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 import quorumscope
-from tests.browser.conftest import PHONE, OpenPage
-from tests.browser.lasting import room_at
+from tests.browser.conftest import OpenPage
+from tests.browser.sizes import PHONE
+from tests.people.rooms import room_at
 from tests.serving import Served
 
 NEED_SCRIPTS = (

@@ -5,8 +5,9 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import Page, Route, expect
 
-from tests.browser.conftest import PHONE, PROJECTOR, WIDE, OpenPage
+from tests.browser.conftest import OpenPage
 from tests.browser.pages import check_looks
+from tests.browser.sizes import PHONE, PROJECTOR, WIDE
 
 MEDIAN_RUN = "31-1139659"
 """Its seed and time of crash, with the longer time-out. It plays until a point is chosen."""

@@ -5,11 +5,11 @@ from __future__ import annotations
 from playwright.sync_api import Locator, Page, Route, expect
 
 from tests.browser.conftest import OpenPage
-from tests.browser.held import CONTEXT
-from tests.browser.lasting import room_at
-from tests.browser.pages import drawn
 from tests.browser.test_quiet import open_quiet
 from tests.browser.test_tree_browsing import visit
+from tests.people.controls import drawn
+from tests.people.held import CONTEXT
+from tests.people.rooms import room_at
 from tests.serving import Served
 
 

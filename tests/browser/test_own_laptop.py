@@ -8,8 +8,8 @@ from playwright.sync_api import expect
 
 from app.texts import catalogue
 from tests.browser import sizes
-from tests.browser.hands import take_fresh_copy
-from tests.browser.held import CONTEXT, PLAYHEAD
+from tests.people.hands import take_fresh_copy
+from tests.people.held import CONTEXT, PLAYHEAD
 from tests.serving import serving
 from tests.zookeeper.live import eventually, live
 

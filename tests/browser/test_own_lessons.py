@@ -7,8 +7,8 @@ from pathlib import Path
 from playwright.sync_api import Page, expect
 
 from app.learn.lessons.skeleton import FILES
-from tests.browser.conftest import PHONE, WIDE
 from tests.browser.pages import Pages, barriers, dress
+from tests.browser.sizes import PHONE, WIDE
 from tests.serving import Served
 
 PATIENCE = 180_000

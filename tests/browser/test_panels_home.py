@@ -8,10 +8,11 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from app.sim.scenario import famous
-from tests.browser.conftest import PHONE, PROJECTOR, WIDE, OpenPage
-from tests.browser.held import CONTEXT
+from tests.browser.conftest import OpenPage
 from tests.browser.lasting import leads_to
 from tests.browser.pages import check_looks
+from tests.browser.sizes import PHONE, PROJECTOR, WIDE
+from tests.people.held import CONTEXT
 from tests.serving import Served
 
 SHORT = 'protocol = "raft"\ntitle = "Short"\nnodes = 3\n'

@@ -10,9 +10,10 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import OpenPage, Room
-from tests.browser.lasting import room_at
-from tests.browser.pages import DETAILS_ON, barriers, drawn, open_layers, room_of, settled, show
+from tests.browser.conftest import OpenPage
+from tests.browser.pages import barriers, settled
+from tests.people.controls import DETAILS_ON, drawn, open_layers, room_of, show
+from tests.people.rooms import Room, room_at
 from tests.serving import Served
 
 MakeRoom = Callable[..., Room]

@@ -11,8 +11,11 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import PHONE, PROJECTOR, WIDE, Js, OpenPage, Room
-from tests.browser.pages import check_looks, dress, in_header, open_layers
+from tests.browser.conftest import Js, OpenPage
+from tests.browser.pages import check_looks, dress
+from tests.browser.sizes import PHONE, PROJECTOR, WIDE
+from tests.people.controls import in_header, open_layers
+from tests.people.rooms import Room
 from tests.sweeping import sampled
 
 PAGES = (

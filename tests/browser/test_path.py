@@ -6,10 +6,11 @@ from playwright.sync_api import expect
 from app.learn.lessons.paths import paths
 from app.learn.topics.source import topics
 from app.texts import catalogue
-from tests.browser.held import on_lesson, on_plan
-from tests.browser.moves import to_screen
-from tests.browser.pages import barriers, from_menu
+from tests.browser.pages import barriers
 from tests.browser.test_lessons import having_read, lesson
+from tests.people.controls import from_menu
+from tests.people.held import on_lesson, on_plan
+from tests.people.moves import to_screen
 
 
 def test_a_path_opens_with_the_problem_leaves_out_steps_and_ends_with_the_rules(open_page):

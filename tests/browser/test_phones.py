@@ -12,14 +12,15 @@ from playwright.sync_api import expect
 from app.learn.lessons.paths import paths, stops_of
 from app.learn.lessons.rounds import ROUNDS
 from tests.browser.conftest import OpenPage
-from tests.browser.held import on_lesson
-from tests.browser.lasting import quiet, room_at
-from tests.browser.moves import DOUBLE_PRESS_S
-from tests.browser.pages import drawn, dress
+from tests.browser.pages import dress
 from tests.browser.phone import Phone
-from tests.browser.shop import buttons_for
 from tests.browser.sizes import PHONE, PHONES, SIDEWAYS, SMALL_PHONE, Size
 from tests.learn.invent.test_guide import WINNING
+from tests.people.controls import drawn
+from tests.people.held import on_lesson
+from tests.people.moves import DOUBLE_PRESS_MS
+from tests.people.rooms import quiet, room_at
+from tests.people.shop import buttons_for
 from tests.serving import Served
 from tests.sweeping import sampled
 
@@ -60,7 +61,7 @@ def read_story(phone: Phone) -> None:
 
 
 def press_in_shop(phone: Phone, name: str) -> None:
-    time.sleep(DOUBLE_PRESS_S)
+    time.sleep(DOUBLE_PRESS_MS / 1000)
     phone.tap(f'[data-do="{name}"]')
     phone.page.wait_for_selector('#shop:not([data-state="asking"])')
     read_story(phone)

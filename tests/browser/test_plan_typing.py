@@ -4,10 +4,10 @@ import pytest
 from playwright.sync_api import expect
 
 from app.texts import full_catalogue
-from tests.browser.term import Term
 from tests.browser.test_evening import editor_of
 from tests.browser.test_teaching import go_to, press
 from tests.browser.test_two_tabs import second_tab
+from tests.people.term import Term
 
 TEXTS = full_catalogue("en")
 WORDS = [{"en": "Two", "zh": "二"}, {"en": "Three", "zh": "三"}, {"en": "Five", "zh": "五"}]

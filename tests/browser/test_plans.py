@@ -8,10 +8,11 @@ from typing import Any
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import PHONE, PROJECTOR, WIDE, OpenPage
-from tests.browser.desk import button, end_class, text, unfold
+from tests.browser.conftest import OpenPage
 from tests.browser.pages import check_looks
+from tests.browser.sizes import PHONE, PROJECTOR, WIDE
 from tests.browser.test_evening import choose_part
+from tests.people.desk import button, end_class, text, unfold
 from tests.serving import Served
 
 PLAN: dict[str, Any] = {

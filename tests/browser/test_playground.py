@@ -7,12 +7,14 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import OpenPage, Room
-from tests.browser.hands import STEP_PACE
-from tests.browser.held import on_lesson, on_room
-from tests.browser.pages import barriers, from_menu, large_button, skip_to_result
+from tests.browser.conftest import OpenPage
+from tests.browser.pages import barriers
 from tests.browser.sizes import LAPTOP, PHONE, PHONES, Size
 from tests.browser.test_released_experiments import read_until
+from tests.people.controls import from_menu, large_button, skip_to_result
+from tests.people.hands import STEP_PACE
+from tests.people.held import on_lesson, on_room
+from tests.people.rooms import Room
 from tests.serving import Served
 from tests.sweeping import sampled
 

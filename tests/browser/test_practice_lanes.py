@@ -6,11 +6,11 @@ import pytest
 from playwright.sync_api import expect
 
 from app.learn.practice.exercises import generate
-from tests.browser.pages import like
-from tests.browser.spoken import MAGNIFIED, scrolls_sideways, wait_to_hear
 from tests.browser.test_access_practice import SITTING, listening
 from tests.browser.test_looks import nothing_serious_in_any_theme
 from tests.browser.test_practice import PHONE, answer
+from tests.people.controls import like
+from tests.people.spoken import MAGNIFIED, scrolls_sideways, wait_to_hear
 
 pytestmark = pytest.mark.slow
 

@@ -5,10 +5,9 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import Room
-from tests.browser.hands import Hands
-from tests.browser.held import CONTEXT, PLAYHEAD, crash, on_lesson, on_room, skip_prediction, tell_to_the_end
-from tests.browser.pages import (
+from tests.browser.sizes import LAPTOP, viewport
+from tests.limits import report_over
+from tests.people.controls import (
     choose,
     from_menu,
     large_button,
@@ -17,9 +16,10 @@ from tests.browser.pages import (
     switch_details,
     text_of,
 )
-from tests.browser.sizes import LAPTOP, viewport
-from tests.browser.spoken import LISTENING, wait_to_hear
-from tests.limits import report_over
+from tests.people.hands import Hands
+from tests.people.held import CONTEXT, PLAYHEAD, crash, on_lesson, on_room, skip_prediction, tell_to_the_end
+from tests.people.rooms import Room
+from tests.people.spoken import LISTENING, wait_to_hear
 
 MOST_CONTROLS = 15
 CONTROLS = """() => [...document.querySelectorAll('a[href], button, input, select, summary')]

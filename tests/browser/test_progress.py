@@ -15,8 +15,6 @@ from playwright.sync_api import Page, expect
 from app.texts import catalogue
 from tests.browser.conftest import OpenPage
 from tests.browser.engines import Engine
-from tests.browser.moves import to_screen
-from tests.browser.shop import make, rest
 from tests.browser.test_build_it import begin, choose
 from tests.browser.test_engines import engine, press, wait_for  # noqa: F401
 from tests.browser.test_lessons import lesson
@@ -24,6 +22,8 @@ from tests.browser.test_practice import answer
 from tests.browser.test_released_storage import SAMPLES, opened
 from tests.browser.test_site import START_MS, Host, Open, host, root, visit  # noqa: F401
 from tests.learn.invent.test_guide import WINNING
+from tests.people.moves import to_screen
+from tests.people.shop import make, rest
 from tests.serving import Served
 
 TEXTS = catalogue("en", "lessons")

@@ -9,8 +9,9 @@ from playwright.sync_api import Browser, Locator, expect
 
 from app.rooms.room import Room
 from tests.browser.conftest import TICKS, OpenPage
-from tests.browser.pages import Pages, in_header, large_button, show_me, skip_to_result
+from tests.browser.pages import Pages
 from tests.browser.sizes import LAPTOP, PHONE, Size
+from tests.people.controls import in_header, large_button, show_me, skip_to_result
 from tests.serving import Served, serving
 from tests.sweeping import sampled
 

@@ -5,9 +5,9 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.hands import STEP_PACE, Hands
-from tests.browser.pages import from_menu
 from tests.browser.sizes import LAPTOP
+from tests.people.controls import from_menu
+from tests.people.hands import STEP_PACE, Hands
 
 TRANSFER = re.compile("What if .*transfer.*n1 crashes")
 

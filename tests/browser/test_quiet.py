@@ -8,17 +8,16 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page, Route, expect
 
-from tests.browser.conftest import PHONE, OpenPage, Room
-from tests.browser.hands import GO_ON, take_fresh_copy
-from tests.browser.held import CONTEXT
-from tests.browser.lasting import room_at
-from tests.browser.pages import (
+from tests.browser.conftest import OpenPage
+from tests.browser.pages import barriers, dress
+from tests.browser.sizes import LAPTOP, PHONE
+from tests.browser.test_zookeeper import CALM, row
+from tests.limits import report_over
+from tests.people.controls import (
     DETAILS_ON,
     FIRST_ACTION,
-    barriers,
     choose_tab,
     drawn,
-    dress,
     in_header,
     large_button,
     open_class,
@@ -27,9 +26,9 @@ from tests.browser.pages import (
     switch_details,
     text_of,
 )
-from tests.browser.sizes import LAPTOP
-from tests.browser.test_zookeeper import CALM, row
-from tests.limits import report_over
+from tests.people.hands import GO_ON, take_fresh_copy
+from tests.people.held import CONTEXT
+from tests.people.rooms import Room, room_at
 from tests.serving import Served
 
 CONTROLS = """[...document.querySelectorAll('a[href], button, input, select, summary')]

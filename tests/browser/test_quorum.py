@@ -8,9 +8,11 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import PHONE, PROJECTOR, WIDE, OpenPage, Room
-from tests.browser.pages import barriers, check_looks, show_me
-from tests.browser.sizes import LAPTOP
+from tests.browser.conftest import OpenPage
+from tests.browser.pages import barriers, check_looks
+from tests.browser.sizes import LAPTOP, PHONE, PROJECTOR, WIDE
+from tests.people.controls import show_me
+from tests.people.rooms import Room
 from tests.serving import Served
 
 COMPUTED = '#q-curves[data-trials="100000"]'

@@ -3,9 +3,9 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.desk import button, main_button, press, reveal_unanswered, text
-from tests.browser.held import CONTEXT
 from tests.browser.sizes import LAPTOP, viewport
+from tests.people.desk import button, main_button, press, reveal_unanswered, text
+from tests.people.held import CONTEXT
 from tests.released.stored import CLASSES, serving_classes
 
 MAX_PRESSES = 60

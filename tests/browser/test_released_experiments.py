@@ -5,9 +5,9 @@ import json
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.hands import STEP_PACE, Hands
-from tests.browser.held import CONTEXT
 from tests.browser.sizes import LAPTOP
+from tests.people.hands import STEP_PACE, Hands
+from tests.people.held import CONTEXT
 from tests.released.stored import EXPERIMENTS, HERE
 from tests.sweeping import sampled
 

@@ -8,10 +8,10 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import OpenPage
-from tests.browser.pages import like, text_of
-from tests.browser.shop import rest
 from tests.browser.test_lessons import unfolded
 from tests.browser.test_review import A_DAY_LATER
+from tests.people.controls import like, text_of
+from tests.people.shop import rest
 from tests.serving import Served
 from tests.sweeping import sampled
 

@@ -11,10 +11,12 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from app import __version__
-from tests.browser.conftest import PHONE, OpenPage
-from tests.browser.lasting import room_at
-from tests.browser.pages import barriers, from_menu, in_header, skip_to_result
-from tests.browser.shop import rest
+from tests.browser.conftest import OpenPage
+from tests.browser.pages import barriers
+from tests.browser.sizes import PHONE
+from tests.people.controls import from_menu, in_header, skip_to_result
+from tests.people.rooms import room_at
+from tests.people.shop import rest
 from tests.serving import Served, serving
 
 PRIVATE = "class=SECRET1&course=SECRET2&assignment=SECRET3&key=SECRET4"

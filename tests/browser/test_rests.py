@@ -3,10 +3,11 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import PHONE, OpenPage
-from tests.browser.held import on_lesson
-from tests.browser.moves import address_of, play
+from tests.browser.conftest import OpenPage
+from tests.browser.sizes import PHONE
 from tests.browser.test_lessons import lesson, to_the_end
+from tests.people.held import on_lesson
+from tests.people.moves import address_of, play
 from tests.serving import Served
 
 MARK = ".plan .plan-label"

@@ -8,11 +8,11 @@ from playwright.sync_api import expect
 
 from app.learn.lessons.remember import lines_to_remember
 from app.learn.topics.source import topics
-from tests.browser.moves import play
 from tests.browser.pages import barriers
 from tests.browser.sizes import PHONE
 from tests.browser.test_lessons import having_read, lesson
 from tests.browser.test_practice import answer, key_of, next_question, with_progress
+from tests.people.moves import play
 from tests.sweeping import sampled
 
 A_DAY_LATER = """() => {

@@ -3,7 +3,7 @@
 from kazoo.client import KazooState
 
 from app.texts import catalogue
-from tests.browser.conftest import WIDE
+from tests.browser.sizes import WIDE
 from tests.zookeeper.live import eventually, live
 
 TEXTS = catalogue("en", "branched")

@@ -6,10 +6,10 @@ import pytest
 from playwright.sync_api import expect
 
 from app.texts import catalogue
-from tests.browser.hands import STEP_PACE, Hands
-from tests.browser.lasting import room_at
-from tests.browser.pages import drawn, from_menu, show_me
 from tests.browser.sizes import LAPTOP, PHONE
+from tests.people.controls import drawn, from_menu, show_me
+from tests.people.hands import STEP_PACE, Hands
+from tests.people.rooms import room_at
 
 BLOCKS = catalogue("en", "conclusions")["comparison.outcome.blocked"]
 NEXT_OR_SAID = """words => {

@@ -9,14 +9,11 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page, WebSocketRoute, expect
 
-from tests.browser.conftest import OpenPage, Room
-from tests.browser.hands import GO_ON
-from tests.browser.held import CONTEXT, PLAYHEAD
-from tests.browser.lasting import kept_open, quiet, room_at
-from tests.browser.pages import (
+from tests.browser.conftest import OpenPage
+from tests.browser.lasting import kept_open
+from tests.browser.pages import Pages, centre
+from tests.people.controls import (
     DETAILS_ON,
-    Pages,
-    centre,
     choose,
     like,
     open_layers,
@@ -25,6 +22,9 @@ from tests.browser.pages import (
     switch_details,
     text_of,
 )
+from tests.people.hands import GO_ON
+from tests.people.held import CONTEXT, PLAYHEAD
+from tests.people.rooms import Room, quiet, room_at
 from tests.serving import Served
 from tests.zookeeper.live import eventually
 

@@ -6,10 +6,11 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import TICKS
-from tests.browser.hands import STEP_PACE, Hands
-from tests.browser.held import CONTEXT
-from tests.browser.pages import Pages, barriers, drawn
+from tests.browser.pages import Pages, barriers
 from tests.browser.sizes import LAPTOP, PHONE
+from tests.people.controls import drawn
+from tests.people.hands import STEP_PACE, Hands
+from tests.people.held import CONTEXT
 from tests.released.stored import HERE
 from tests.serving import serving
 from tests.sweeping import sampled

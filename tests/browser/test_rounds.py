@@ -8,10 +8,11 @@ from urllib.parse import urljoin
 import pytest
 from playwright.sync_api import Route, expect
 
-from tests.browser.conftest import PHONE, OpenPage
-from tests.browser.held import CONTEXT, on_lesson
-from tests.browser.moves import address_of, play
+from tests.browser.conftest import OpenPage
 from tests.browser.pages import barriers
+from tests.browser.sizes import PHONE
+from tests.people.held import CONTEXT, on_lesson
+from tests.people.moves import address_of, play
 from tests.serving import Served
 
 PRESSES = {

@@ -9,10 +9,10 @@ from playwright.sync_api import Page, expect
 
 from app.texts import full_catalogue
 from tests.browser.conftest import OpenPage
-from tests.browser.hands import STEP_PACE, Hands, take_fresh_copy
-from tests.browser.held import CONTEXT
-from tests.browser.pages import drawn, in_header, large_button
 from tests.browser.sizes import LAPTOP, PHONE, Size
+from tests.people.controls import drawn, in_header, large_button
+from tests.people.hands import STEP_PACE, Hands, take_fresh_copy
+from tests.people.held import CONTEXT
 from tests.sweeping import sampled
 
 TABS = ("2PC", "3PC", "Paxos", "Raft", "ZAB", "Znodes", "NWR")

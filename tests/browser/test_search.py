@@ -6,10 +6,10 @@ import pytest
 from playwright.sync_api import expect
 
 from app.learn.glossary.entries import sources
-from tests.browser.conftest import PHONE
-from tests.browser.moves import to_screen
 from tests.browser.pages import barriers
+from tests.browser.sizes import PHONE
 from tests.browser.test_lessons import expect_step
+from tests.people.moves import to_screen
 
 RESULTS = "[data-state=ready] .se-result"
 LOADED = "performance.getEntriesByType('resource').map(it => it.name).join()"

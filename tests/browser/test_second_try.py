@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from app.texts import catalogue
-from tests.browser.hands import STEP_PACE, Hands
+from tests.people.hands import STEP_PACE, Hands
 
 
 def enter(open_page, service: str, size=(1366, 640), **options) -> Hands:

@@ -7,10 +7,10 @@ import pytest
 from PIL import Image
 from playwright.sync_api import Page, expect
 
-from tests.browser.hands import STEP_PACE, Hands
-from tests.browser.pages import from_menu
 from tests.browser.sizes import LAPTOP
 from tests.browser.test_sharing import TEXTS, saved
+from tests.people.controls import from_menu
+from tests.people.hands import STEP_PACE, Hands
 
 SPY = """const {start} = MediaRecorder.prototype;
 MediaRecorder.prototype.start = function () { globalThis.recorder = this; start.call(this) };"""

@@ -9,10 +9,10 @@ from playwright.sync_api import Page, expect
 from app.sim.trace import encode
 from app.texts import catalogue
 from app.web.experiment_links import read_experiment
-from tests.browser.hands import STEP_PACE, Hands
-from tests.browser.pages import from_menu, skip_to_result
 from tests.browser.sizes import LAPTOP, PHONE
 from tests.browser.test_class_endings import LINKS
+from tests.people.controls import from_menu, skip_to_result
+from tests.people.hands import STEP_PACE, Hands
 
 TEXTS = catalogue("en", "share", "whatif")
 QUESTION = "What if “store x=8” reaches only n2, and n3 crashes, and n4 times out first?"

@@ -8,12 +8,12 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import Browser, Page, Route, expect
 
-from tests.browser.conftest import PHONE, OpenPage
-from tests.browser.held import on_lesson
+from tests.browser.conftest import OpenPage
 from tests.browser.pages import barriers, check_looks
-from tests.browser.shop import centre, click, make, rest, thing, touch, type_move
-from tests.browser.sizes import LAPTOP
-from tests.browser.spoken import LISTENING, spoken, wait_to_hear
+from tests.browser.sizes import LAPTOP, PHONE
+from tests.people.held import on_lesson
+from tests.people.shop import centre, click, make, rest, thing, touch, type_move
+from tests.people.spoken import LISTENING, spoken, wait_to_hear
 from tests.serving import Served
 from tests.teach.courses.term import Term
 

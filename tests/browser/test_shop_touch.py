@@ -6,9 +6,10 @@ import re
 
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import PHONE, OpenPage
+from tests.browser.conftest import OpenPage
 from tests.browser.fingers import ON_A_PHONE, Fingers
-from tests.browser.shop import centre, rest, thing
+from tests.browser.sizes import PHONE
+from tests.people.shop import centre, rest, thing
 
 
 def on_a_phone(open_page: OpenPage, path: str) -> Page:

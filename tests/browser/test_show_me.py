@@ -6,8 +6,9 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from app.sim.show_me import claims
-from tests.browser.conftest import PHONE, OpenPage
-from tests.browser.pages import show_me
+from tests.browser.conftest import OpenPage
+from tests.browser.sizes import PHONE
+from tests.people.controls import show_me
 from tests.serving import Served
 from tests.visitors.claims import sentences_of
 

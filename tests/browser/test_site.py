@@ -34,15 +34,16 @@ from app.site import folder as site
 from app.site.snapshot import QUICK, node
 from app.site.turns import write_turns
 from protocols.registry import PROTOCOLS
-from tests.browser.conftest import PATIENCE_MS, WIDE, complains
+from tests.browser.conftest import PATIENCE_MS, complains
 from tests.browser.deploying import CHANGED, NEW_VERSION, deploy_changed_word
-from tests.browser.hands import GO_ON, STEP_PACE, Hands
-from tests.browser.held import CONTEXT, TIME
-from tests.browser.levels import press_move
-from tests.browser.moves import play
-from tests.browser.pages import in_header, share, skip_to_result
-from tests.browser.shop import make, rest
+from tests.browser.sizes import WIDE
 from tests.browser.test_released_experiments import go_on_from_the_marks, read_until
+from tests.people.controls import in_header, share, skip_to_result
+from tests.people.hands import GO_ON, STEP_PACE, Hands
+from tests.people.held import CONTEXT, TIME
+from tests.people.levels import press_move
+from tests.people.moves import play
+from tests.people.shop import make, rest
 from tests.released.stored import HERE
 from tests.serving import PlainServer
 from tests.visitors.claims import sentences_of

@@ -4,11 +4,11 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from app.sim.show_me import claims
-from tests.browser.conftest import PHONE
-from tests.browser.desk import main_button, text
-from tests.browser.hands import Hands
-from tests.browser.held import CRASHED, on_plan
+from tests.browser.sizes import PHONE
 from tests.browser.test_class_tabs import SLIDE, VOTE, stage, tab
+from tests.people.desk import main_button, text
+from tests.people.hands import Hands
+from tests.people.held import CRASHED, on_plan
 
 
 def size(page: Page, servers: int) -> Locator:

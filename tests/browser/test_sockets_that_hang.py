@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.held import CONTEXT, on_plan
+from tests.people.held import CONTEXT, on_plan
 
 LESSON = {"kind": "lesson", "minutes": 5, "lesson": "raft-election"}
 HANGING = """window.WebSocket = class {

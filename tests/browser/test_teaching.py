@@ -10,9 +10,10 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Locator, Page, expect
 
-from tests.browser.conftest import PHONE, WIDE, OpenPage
+from tests.browser.conftest import OpenPage
 from tests.browser.pages import check_looks
-from tests.browser.term import Term, name_of
+from tests.browser.sizes import PHONE, WIDE
+from tests.people.term import Term, name_of
 from tests.serving import Served, http_client
 
 MAGNIFIED = (320, 256)

@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 from app.learn.topics.source import summaries, topics
 from app.sim.scenario import shipped_scenario
 from tests.browser.conftest import OpenPage
-from tests.browser.pages import text_of
+from tests.people.controls import text_of
 
 
 def test_one_press_plays_the_run_without_a_rule(open_page: OpenPage) -> None:

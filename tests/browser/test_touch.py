@@ -5,11 +5,12 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import PHONE, OpenPage, Room
+from tests.browser.conftest import OpenPage
 from tests.browser.fingers import ON_A_PHONE, Fingers, middle
-from tests.browser.held import PLAYHEAD
-from tests.browser.lasting import room_at
-from tests.browser.pages import drawn, open_layers
+from tests.browser.sizes import PHONE
+from tests.people.controls import drawn, open_layers
+from tests.people.held import PLAYHEAD
+from tests.people.rooms import Room, room_at
 from tests.serving import Served
 
 NOTE_ACTIONS = """() => {

@@ -12,12 +12,13 @@ import pytest
 from playwright.sync_api import Browser, Locator, Page, expect
 
 from tests.browser.conftest import OpenPage
-from tests.browser.hands import STEP_PACE, Hands
-from tests.browser.held import on_lesson
-from tests.browser.lasting import Room, room_at
-from tests.browser.moves import address_of
-from tests.browser.pages import barriers, large_button
+from tests.browser.pages import barriers
 from tests.browser.sizes import LAPTOP, PHONE
+from tests.people.controls import large_button
+from tests.people.hands import STEP_PACE, Hands
+from tests.people.held import on_lesson
+from tests.people.moves import address_of
+from tests.people.rooms import Room, room_at
 from tests.serving import Served
 from tests.zookeeper.live import live
 

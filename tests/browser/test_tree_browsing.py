@@ -9,12 +9,13 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.browser.conftest import OpenPage
-from tests.browser.hands import take_fresh_copy
-from tests.browser.lasting import Room, room_at
-from tests.browser.pages import barriers, dress, large_button
+from tests.browser.pages import barriers, dress
 from tests.browser.sizes import LAPTOP
 from tests.browser.test_tree import TREE, forgetful_room, znode
 from tests.browser.test_zookeeper import ANYONE, CALM, find, row
+from tests.people.controls import large_button
+from tests.people.hands import take_fresh_copy
+from tests.people.rooms import Room, room_at
 from tests.serving import Served
 from tests.zookeeper.live import eventually, live
 

@@ -5,9 +5,9 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.pages import large_button, text_of
 from tests.browser.sizes import PHONE
 from tests.browser.test_lessons import lesson
+from tests.people.controls import large_button, text_of
 
 
 def test_a_click_on_a_server_is_told_until_the_cluster_has_settled(open_page):

@@ -5,8 +5,8 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.hands import Hands
 from tests.browser.sizes import LAPTOP
+from tests.people.hands import Hands
 
 
 @pytest.mark.parametrize("ttl_ms", [3000, pytest.param(20_000, marks=pytest.mark.slow)])

@@ -6,10 +6,10 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import Js, OpenPage
-from tests.browser.held import on_plan
-from tests.browser.term import TASKS, Term
 from tests.browser.test_evening import choose_part
 from tests.browser.test_teaching import go_to, press
+from tests.people.held import on_plan
+from tests.people.term import TASKS, Term
 from tests.serving import Served
 
 SLIDES = [{"kind": "slide", "minutes": 2, "text": {"en": text}} for text in ("One", "Two", "Three")]

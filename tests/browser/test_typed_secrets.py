@@ -3,11 +3,11 @@
 from playwright.sync_api import expect
 
 from tests.browser.conftest import OpenPage
-from tests.browser.pages import show
 from tests.browser.sizes import LAPTOP
 from tests.browser.test_tree import TREE, znode
 from tests.browser.test_tree_browsing import creating, visit
 from tests.browser.test_zookeeper import row
+from tests.people.controls import show
 from tests.serving import Served
 
 

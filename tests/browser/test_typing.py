@@ -3,9 +3,9 @@
 from playwright.sync_api import Locator, expect
 
 from app.texts import full_catalogue
-from tests.browser.conftest import PHONE
-from tests.browser.held import on_room
-from tests.browser.pages import show
+from tests.browser.sizes import PHONE
+from tests.people.controls import show
+from tests.people.held import on_room
 
 TEXTS = full_catalogue("en")
 

@@ -2,8 +2,8 @@
 
 from playwright.sync_api import expect
 
-from tests.browser.term import Term
 from tests.browser.test_teaching import go_to, press
+from tests.people.term import Term
 
 
 def upload(page, where, text):

@@ -4,8 +4,8 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import OpenPage
-from tests.browser.pages import show_me
 from tests.browser.sizes import PHONE
+from tests.people.controls import show_me
 from tests.serving import Served
 
 

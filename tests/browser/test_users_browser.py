@@ -5,8 +5,8 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.pages import DETAILS_ON
 from tests.browser.sizes import LAPTOP, PHONE, SIDEWAYS, viewport
+from tests.people.controls import DETAILS_ON
 
 SCROLLBAR = "innerWidth - document.documentElement.clientWidth"
 TEXTS = """

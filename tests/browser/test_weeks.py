@@ -7,8 +7,9 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import PHONE, WIDE, OpenPage
+from tests.browser.conftest import OpenPage
 from tests.browser.pages import check_looks
+from tests.browser.sizes import PHONE, WIDE
 from tests.browser.test_teaching import cells, downloaded, go_to, press
 from tests.serving import Served
 from tests.teach.courses.term import SKILL, Term

@@ -5,13 +5,14 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Route, expect
 
-from tests.browser.conftest import PHONE, OpenPage
-from tests.browser.lasting import room_at
-from tests.browser.moves import address_of, play
-from tests.browser.pages import at_rest, dress, in_header
-from tests.browser.sizes import LAPTOP
+from tests.browser.conftest import OpenPage
+from tests.browser.pages import dress
+from tests.browser.sizes import LAPTOP, PHONE
 from tests.browser.test_lessons import lesson, to_the_end
 from tests.browser.test_quiet import CUT_OFF, open_quiet
+from tests.people.controls import at_rest, in_header
+from tests.people.moves import address_of, play
+from tests.people.rooms import room_at
 from tests.serving import Served
 
 pytestmark = pytest.mark.slow

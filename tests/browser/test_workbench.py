@@ -12,9 +12,9 @@ from typing import Any
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from tests.browser.conftest import PATIENCE_MS, PHONE, WIDE, OpenPage, complains
-from tests.browser.pages import at_rest, from_menu, text_of
-from tests.browser.sizes import LAPTOP
+from tests.browser.conftest import PATIENCE_MS, OpenPage, complains
+from tests.browser.sizes import LAPTOP, PHONE, WIDE
+from tests.people.controls import at_rest, from_menu, text_of
 from tests.serving import Served
 
 START_MS = 4 * PATIENCE_MS

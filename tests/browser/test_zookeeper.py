@@ -11,9 +11,11 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page, Route, expect
 
-from tests.browser.conftest import PHONE, OpenPage, Room
-from tests.browser.lasting import room_at
-from tests.browser.pages import DETAILS_ON, dress, show, text_of
+from tests.browser.conftest import OpenPage
+from tests.browser.pages import dress
+from tests.browser.sizes import PHONE
+from tests.people.controls import DETAILS_ON, show, text_of
+from tests.people.rooms import Room, room_at
 from tests.serving import Served
 from tests.zookeeper.live import eventually
 

@@ -41,23 +41,27 @@ def expect_visible_text(
 ) -> None:
     """Wait as `to_have_text` does if `whole`, and otherwise as `to_contain_text` does."""
     __tracebackhide__ = True
-    is_single = isinstance(expected, str | re.Pattern)
-    patterns = [_pattern(it, whole, ignore_case) for it in ([expected] if is_single else expected)]
     end = time.monotonic() + timeout / 1000
     while True:
         texts = _read(locator)
-        left = iter(texts)
-        has_count = len(texts) == len(patterns) or not (whole or is_single)
-        if has_count and all(any(map(pattern.search, left)) for pattern in patterns):
+        if has_texts(texts, expected, whole=whole, ignore_case=ignore_case):
             return
         if time.monotonic() > end:
             raise AssertionError(f"expected {expected!r}, but the visible text is {texts} in {locator}")
         locator.page.wait_for_timeout(100)
 
 
+def has_texts(texts: list[str], expected: Text | Sequence[Text], *, whole: bool, ignore_case: bool) -> bool:
+    is_single = isinstance(expected, str | re.Pattern)
+    patterns = [_pattern(it, whole, ignore_case) for it in ([expected] if is_single else expected)]
+    left = (" ".join(text.split()) for text in texts)
+    has_count = len(texts) == len(patterns) or not (whole or is_single)
+    return has_count and all(any(map(pattern.search, left)) for pattern in patterns)
+
+
 def _read(locator: Locator) -> list[str]:
     try:
-        return [" ".join(text.split()) for text in locator.evaluate_all(VISIBLE_TEXTS)]
+        return locator.evaluate_all(VISIBLE_TEXTS)
     except Error as error:
         if "navigation" not in error.message:  # a page that is being left has no text
             raise

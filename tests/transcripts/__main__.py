@@ -3,7 +3,7 @@
 import sys
 from argparse import ArgumentParser
 
-from tests.transcripts.browsers import started_browsers
+from tests.simulated.browsers import started_browsers
 from tests.transcripts.play import FILES, WAYS, difference, play
 
 

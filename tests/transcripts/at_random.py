@@ -5,11 +5,11 @@ from __future__ import annotations
 from random import Random
 
 from app.sim.show_me import claims
-from tests.transcripts.browsers import Browsers
+from tests.simulated.browsers import Browsers
+from tests.simulated.server import serving
+from tests.simulated.tabs import World
 from tests.transcripts.play import WAYS, Person
 from tests.transcripts.script import Press, Script
-from tests.transcripts.server import serving
-from tests.transcripts.tabs import World
 
 TABS = ("2pc", "3pc", "paxos", "raft", "zookeeper", "zookeeper&picture=tree", "quorum")
 KEYS = ("Space", "Left", "Right", "V")
@@ -39,6 +39,6 @@ def _reach_moment(person: Person, rng: Random) -> str:
 
 
 def _choose(person: Person, rng: Random) -> str:
-    offers = person.tab.browser.draw(ask="offers")
+    offers = person.tab.offers()
     kinds = [["forward"], [f"key {key}" for key in KEYS], offers["buttons"], offers["servers"]]
     return rng.choice(rng.choice([kind for kind in kinds if kind]))

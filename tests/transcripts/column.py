@@ -76,10 +76,10 @@ class Column:
         self._notices = seen.notices
         while self._coming and seen.state != "waiting":
             self.write(f"! {self._coming.pop(0)}")
-        for error in tab.errors:
+        for error in (it.splitlines()[0] for it in tab.complaints):
             if f"{INDENT}? {error}" not in self.lines:
                 self.write(f"? {error}")
-        tab.errors.clear()
+        tab.complaints.clear()
         if before != (len(self.lines), self._controls):
             self.changed_at = now
 

@@ -1,6 +1,6 @@
 /** What a person sees of a page, and does with it. Only this file knows the page's elements. */
 
-import {isShown} from './window.js';
+import {click as clickOn, pressKey} from '../simulated/input.js';
 
 /** Side by side, a phone shows only the stage in focus. */
 const compactWindow = () => matchMedia('(max-width: 699px)');
@@ -20,6 +20,7 @@ const UNSEEN = [
 ].join();
 const BUTTONS = 'button, summary, a[href], [role=menuitem]';
 
+const isShown = el => !el.closest('[hidden], dialog:not([open])');
 const shown = selector => [...document.querySelectorAll(selector)].filter(isShown);
 const tidy = text => text.replace(/\s+/g, ' ').trim();
 const textOf = el => tidy(el.textContent);
@@ -72,58 +73,22 @@ function buttonCalled(words) {
 }
 
 /** @param {Element|undefined} el @returns {boolean} whether it is there */
-function click(el, [clientX, clientY] = [0, 0]) {
-  if (!el) return false;
-  const how = {bubbles: true, cancelable: true, clientX, clientY, detail: 1, isPrimary: true, pointerType: 'mouse'};
-  el.dispatchEvent(new PointerEvent('pointerdown', how));
-  if (el.dispatchEvent(new MouseEvent('mousedown', how))) (el.closest(`${BUTTONS}, [tabindex]`) ?? el).focus();
-  el.dispatchEvent(new PointerEvent('pointerup', how));
-  const event = new MouseEvent('click', how);
-  Object.defineProperty(event, 'timeStamp', {value: performance.now()});
-  if (!el.disabled) el.dispatchEvent(event);
-  return true;
+function click(el) {
+  if (el) clickOn(el);
+  return Boolean(el);
 }
 
-/** Where in its picture a server's disc is drawn. */
-function centreOf(disc) {
-  const centre = ['cx', 'cy'].map(name => Number(disc.getAttribute(name)));
-  for (let el = disc; !el.matches('svg'); el = el.parentElement) {
-    const moved = /translate[(:]\s*([-\d.]+)(?:px)?[ ,]+([-\d.]+)/.exec(
-      `${el.getAttribute('transform')} ${el.getAttribute('style')}`,
-    );
-    for (const axis of moved ? [0, 1] : []) centre[axis] += Number(moved[axis + 1]);
-  }
-  return centre;
-}
-
-function clickServer(name) {
-  const [disc] = shown(`[data-node="${name}"] .body`);
-  return Boolean(disc) && click(disc, centreOf(disc));
-}
-
-const KEYS = {Space: ' ', Left: 'ArrowLeft', Right: 'ArrowRight'};
+const KEYS = {Left: 'ArrowLeft', Right: 'ArrowRight'};
 
 function type(name) {
-  const ctrlKey = name.startsWith('Ctrl+');
-  const bare = name.replace('Ctrl+', '');
-  const how = {
-    key: KEYS[bare] ?? (bare.length === 1 ? bare.toLowerCase() : bare),
-    ctrlKey,
-    bubbles: true,
-    cancelable: true,
-  };
-  const target = document.activeElement ?? document.body;
-  const isLeftToBrowser = ['keydown', 'keyup']
-    .map(kind => target.dispatchEvent(new KeyboardEvent(kind, how)))
-    .every(Boolean);
-  if (isLeftToBrowser && [' ', 'Enter'].includes(how.key) && target.matches(BUTTONS)) target.click();
+  pressKey(KEYS[name] ?? name.replace('Ctrl', 'Control').replace(/\b[A-Z]$/, letter => letter.toLowerCase()));
   return true;
 }
 
 const PRESSES = {
   forward: () => click(shownNow()(FORWARD)[0]),
   press: words => click(buttonCalled(words)),
-  click: clickServer,
+  click: name => click(shown(`[data-node="${name}"] .body`)[0]),
   key: type,
 };
 

@@ -9,11 +9,13 @@ from difflib import unified_diff
 from pathlib import Path
 
 from app.sim.errors import sentence
-from tests.transcripts.browsers import Browsers
+from tests.browser.sizes import LAPTOP, PHONE
+from tests.simulated.browsers import Browsers
+from tests.simulated.server import serving
+from tests.simulated.tabs import FRAME, World
 from tests.transcripts.column import Column
 from tests.transcripts.script import Press, Script
-from tests.transcripts.server import serving
-from tests.transcripts.tabs import FRAME, LAPTOP, PHONE, World
+from tests.transcripts.tabs import Tab
 
 FILES = {path.stem: path for path in sorted(Path(__file__).with_name("testdata").glob("*.txt"))}
 NEXT = {sentence(key, {}) for key in ("story.next", "story.go")}
@@ -51,7 +53,7 @@ class Person:
 
     def __init__(self, world: World, script: Script, way: Way) -> None:
         self.world, self._way = world, way
-        self.tab = world.new_tab(PHONE if script.opening["phone"] else LAPTOP)
+        self.tab = Tab(world, PHONE if script.opening["phone"] else LAPTOP)
         self.column = Column(self.tab)
         self.column.lines += [*script.comments, script.opening[0]]
         self.columns = [self.column]
@@ -70,12 +72,12 @@ class Person:
         return "\n".join("".join(f"{line}\n" for line in column.lines) for column in self.columns)
 
     def _open_class(self, asked: dict, followers: list[str]) -> None:
-        made = json.loads(self.tab.link.ask_at_once("/api/classes", asked).body)
+        made = self.tab.link.ask_at_once("POST", "/api/classes", json=asked).raise_for_status().json()
         self.tab.go(f"{made['url']}/lead#lead={made['token']}")
         for name in followers:
-            tab = self.world.new_tab(PHONE if name == "phone" else LAPTOP)
+            tab = Tab(self.world, PHONE if name == "phone" else LAPTOP)
             if name == "phone":
-                tab.link.ask_at_once("/api/join", {"id": made["id"], "name": "Ada"})
+                tab.link.ask_at_once("POST", "/api/join", json={"id": made["id"], "name": "Ada"})
             tab.go(made["url"] if name == "phone" else f"{made['url']}/projector")
             self.columns.append(Column(tab))
             self.columns[-1].write_input(f"{name}:")
@@ -146,7 +148,7 @@ class Person:
     def _reload(self) -> None:
         had_sentence = self.column.shows_sentence
         self.column.note_reload()
-        self.tab.reload()
+        self.tab.load_again()
         self.pressed_at = self.now
         self._step()
         self._watch(lambda: self.column.shows_sentence or not had_sentence)

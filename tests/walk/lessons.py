@@ -12,8 +12,8 @@ from app.learn.lessons.runner import Run, Span, Watch, run_lesson
 from app.rooms.room import Room
 from app.sim.evaluation import holds
 from app.sim.units import micros
-from tests.browser.moves import to_screen, to_whole_room
-from tests.browser.pages import room_of
+from tests.people.controls import room_of
+from tests.people.moves import to_screen, to_whole_room
 from tests.serving import Served
 from tests.walk import judging
 from tests.walk.screen import Notebook

@@ -1,10 +1,11 @@
 """How a teacher operates the desk, and a student the phone. Texts are named by their keys."""
 
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import Locator, Page
 
 from app.sim.errors import sentence
-from tests.browser.held import Held
-from tests.browser.pages import switch_details
+from tests.people.controls import switch_details
+from tests.people.held import Held
+from tests.simulated.expect import expect
 
 
 def text(key: str, **params: object) -> str:

@@ -1,32 +1,30 @@
-"""The whole application on simulated time, and a browser's way to it."""
+"""The whole application on simulated time."""
 
 from __future__ import annotations
 
 import asyncio
-import json
 import selectors
 import sys
 import time
-from base64 import b64encode
 from collections.abc import Iterator
 from contextlib import AsyncExitStack, ExitStack, contextmanager
-from http.cookies import SimpleCookie
-from random import Random
 from types import SimpleNamespace
 from unittest.mock import patch
+
+import httpx
 
 from app.rendering.first_picture import FirstPictures
 from app.server.application import all_routers, create_app
 from app.settings import Settings
-from app.site.asgi import Answer, Line, ask
 from app.site.storage import Browser
-from tests.visitors.network import Link
+from tests.serving import LIVE_TOKEN
 
+ORIGIN = "http://localhost"
 EPOCH = 1_800_000_000
-"""The date of every transcript, in seconds. window.js has the same."""
+"""The date at which every simulated run begins, in seconds. window.js has the same."""
 INSTANT = 1e-6
 """A sleep of this length lets all tasks run until they wait."""
-ON_SIMULATED_TIME = ("app.rooms.", "app.server.", "app.teach.", "app.keep_running")
+ON_SIMULATED_TIME = ("app.rooms.", "app.server.", "app.teach.", "app.learn.", "app.web.", "app.keep_running")
 
 
 class SimulatedLoop(asyncio.SelectorEventLoop):
@@ -74,14 +72,22 @@ class QuickSettings(Settings):
 
 
 class Server:
-    def __init__(self, loop: SimulatedLoop) -> None:
+    """It has those members of `tests.serving.Served` that need no socket."""
+
+    address = ORIGIN
+
+    def __init__(self, loop: SimulatedLoop, settings: Settings) -> None:
         self.loop, self.run = loop, loop.run_until_complete
+        self.work = self.run
         self.now = self.down_until = 0.0
-        self._disk, self._life = Disk(), AsyncExitStack()
+        self.http = self.client()
+        self._settings, self._disk, self._life = settings, Disk(), AsyncExitStack()
 
     def start(self) -> None:
-        self.app = create_app(QuickSettings(zookeeper=False, live_seed=1), Browser(self._disk))
-        self.app.state.pictures = FirstPictures(lambda *_: asyncio.sleep(0, ""))
+        self.app = create_app(self._settings, Browser(self._disk))
+        self.state = state = self.app.state
+        self.hub, self.classes, self.database = state.hub, state.seating, state.database
+        state.pictures = FirstPictures(lambda *_: asyncio.sleep(0, ""))
         self.run(self._life.enter_async_context(self.app.router.lifespan_context(self.app)))
 
     def stop(self) -> None:
@@ -92,21 +98,45 @@ class Server:
         self.run(asyncio.sleep(max(self.now + seconds - self.loop.time(), INSTANT)))
         self.now += seconds
 
+    def date(self) -> float:
+        return EPOCH + self.loop.time()
+
+    def client(self) -> httpx.Client:
+        """Return an HTTP client with cookies of its own."""
+        transport = httpx.MockTransport(lambda request: self.run(self.respond(request)))
+        return httpx.Client(base_url=ORIGIN, transport=transport, trust_env=False)
+
+    async def respond(self, request: httpx.Request) -> httpx.Response:
+        request.headers["accept-encoding"] = "identity"
+        answer = await httpx.ASGITransport(self.app).handle_async_request(request)
+        content = await answer.aread()
+        return httpx.Response(answer.status_code, headers=answer.headers, content=content, request=request)
+
     def file(self, address: str) -> str:
-        answer = self.run(ask(self.app, "GET", address))
-        assert answer.status == 200, f"{address}: {answer.status}"
-        return answer.body.decode()
+        return self.http.get(address).raise_for_status().text
+
+    def inside(self, work):
+        """Run `work` on the server's event loop."""
+
+        async def run():
+            return work()
+
+        return self.run(run())
+
+    def make(self, **body) -> dict:
+        return self.http.post("/api/rooms", json=body or {"config": {"seed": 3}}).raise_for_status().json()
 
 
 @contextmanager
-def serving() -> Iterator[Server]:
+def serving(**settings) -> Iterator[Server]:
     """Run the application in this thread. Its clocks are the loop's, and computing takes no time."""
     all_routers()  # imports the modules whose clocks are replaced
     with asyncio.Runner(loop_factory=SimulatedLoop) as runner, ExitStack() as patches:
         loop = runner.get_loop()
         for replacing in _replacements(loop):
             patches.enter_context(replacing)
-        server = Server(loop)
+        usual = {"zookeeper": False, "live_seed": 1, "live_token": LIVE_TOKEN}
+        server = Server(loop, QuickSettings(**usual | settings))
         server.start()
         try:
             yield server
@@ -130,70 +160,3 @@ def _replacements(loop: SimulatedLoop) -> Iterator:
     yield patch("app.jobs.queue._has_protocols_of_this_process", lambda _: True)  # so no process is started
     for tuning in ("gc.collect", "gc.freeze", "gc.set_threshold", "sys.setswitchinterval"):
         yield patch(tuning, lambda *_: None)
-
-
-class AppLink(Link):
-    """Each packet takes exactly `delay`. It also keeps the browser's cookies."""
-
-    def __init__(self, server: Server, delay: float) -> None:
-        super().__init__(server, "", delay, Random(0))
-        self._cookies = SimpleCookie()
-        self._requests: set[asyncio.Task] = set()
-
-    def ask_at_once(self, address: str, posted: dict | None = None) -> Answer:
-        body = b"" if posted is None else json.dumps(posted).encode()
-        headers = {"content-type": "application/json"}
-        answer = self.server.run(ask(self._app, "POST" if body else "GET", address, headers, body))
-        assert answer.status < 300, f"{address}: {answer.status} {answer.body[:300]!r}"
-        return answer
-
-    def lose(self, seconds: float, unnoticed: float = 0) -> None:
-        for line in self._sockets.values():
-            line.close()
-        self._sockets = dict.fromkeys(self._sockets)
-        super().lose(seconds)
-
-    def _arrival(self) -> float:
-        return round(self.server.now + self.delay, 3)
-
-    def _handle(self, id: int, what: str, text: str | None) -> None:
-        if self.is_down:
-            self._reply(id, "close")
-        elif what == "get":
-            request = self.server.loop.create_task(self._answer(id, **json.loads(text)))
-            self._requests.add(request)
-        elif what == "open":
-            self.server.run(self._connect(id, text))
-        elif what == "close" and id in self._sockets:
-            self._sockets.pop(id).close()
-        elif id in self._sockets:
-            self._sockets[id].receive(text)
-
-    async def _connect(self, id: int, address: str) -> None:
-        def tell(what: str, text: str | None = None) -> None:
-            if id in self._sockets:
-                self._reply(id, what, text)
-
-        self._sockets[id] = Line(
-            self._app,
-            address,
-            lambda: tell("open"),
-            lambda text: tell("message", text),
-            lambda: tell("close"),
-        )
-
-    async def _answer(self, id: int, address: str, method="GET", headers=None, body="") -> None:
-        answer = await ask(self._app, method, address, headers, body.encode())
-        said = {"status": answer.status, "headers": answer.headers, "body": b64encode(answer.body).decode()}
-        self._reply(id, "message", json.dumps(said))
-
-    async def _app(self, scope, receive, send) -> None:
-        async def keep_cookies(message) -> None:
-            for name, value in message.get("headers", ()):
-                if name.lower() == b"set-cookie":
-                    self._cookies.load(value.decode())
-            await send(message)
-
-        cookies = "; ".join(f"{name}={it.coded_value}" for name, it in self._cookies.items())
-        scope["headers"].append((b"cookie", cookies.encode()))
-        await self.server.app(scope, receive, keep_cookies)

@@ -1,9 +1,10 @@
 """A visitor who poses a situation with a pointer, and counts the touches."""
 
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import Locator, Page
 
-from tests.browser.held import CONTEXT
-from tests.browser.pages import large_button
+from tests.people.controls import large_button
+from tests.people.held import CONTEXT
+from tests.simulated.expect import expect
 
 STEP_PACE = """localStorage['quorumscope.story'] ??= '{"speed": "wait"}';"""
 """A page's `script` with which no touch depends on how busy the machine is."""
@@ -37,18 +38,14 @@ class Hands:
     def start_over(self) -> None:
         """Begin with a cluster of one's own, once that has its first data."""
         take_fresh_copy(self.page)
-        playhead = self.page.evaluate_handle(f"async () => {CONTEXT}.playhead")
-        self.page.wait_for_function("playhead => playhead.shown.time > 1e6", arg=playhead)
+        self.page.wait_for_function(f"{CONTEXT}.playhead.shown.time > 1e6")
 
     def touch(self, target: Locator) -> None:
         """Whatever lies on top in the target's middle gets the touch."""
         self.touches += 1
         expect(target.and_(self.next).and_(self.page.locator('[aria-disabled="true"]'))).to_have_count(0)
-        box = target.bounding_box()
-        assert box
         has_finger = self.page.evaluate("navigator.maxTouchPoints")
-        point = self.page.touchscreen.tap if has_finger else self.page.mouse.click
-        point(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)
+        (target.tap if has_finger else target.click)(force=True)
 
     def press(self, name: str) -> None:
         self.touch(large_button(self.page, name))

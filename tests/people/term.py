@@ -1,7 +1,6 @@
 """A course in the middle of its term, for the tests of a teacher's pages."""
 
 from random import Random
-from time import time
 from typing import Any
 
 from msgspec.structs import replace
@@ -14,7 +13,7 @@ from app.teach.classes.state import DAY
 from app.teach.courses.assignments import assignments_of, store_assignment
 from app.teach.courses.attempts import Place, add_attempt
 from app.teach.courses.students import mark_joined
-from tests.serving import Served, http_client
+from tests.serving import Served
 
 SKILL = "raft-electable"
 TASKS = [f"skill:{SKILL}", "level:second-vote", "lesson:raft-election", "skill:quorum"]
@@ -31,8 +30,8 @@ class Term:
     """All assignments but the last are past their date. Every eighth student does little."""
 
     def __init__(self, served: Served, students: int, assignments: int) -> None:
-        self.served, self.now = served, int(time() * 1000)
-        self.http = http_client(served.address)
+        self.served, self.now = served, int(served.date() * 1000)
+        self.http = served.client()
         self.http.headers["Connection"] = "close"  # so no socket is left when a test ends
         made = self.post("/api/courses", title="Distributed Systems", ends=self.now + 100 * DAY)
         self.id, self.api = made["id"], f"/api/courses/{made['id']}"

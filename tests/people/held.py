@@ -7,23 +7,25 @@ from __future__ import annotations
 
 import asyncio
 import re
-import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from functools import partial
 from typing import Any
 from unittest import mock
 
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Page
 
 from app.rooms.branch import Branch
 from app.teach.classes.events import Place
 from app.teach.classes.position import locate
 from app.teach.classes.screen import Screen
 from app.teach.classes.session import Session
-from tests.browser.conftest import PHONE, PROJECTOR, OpenPage, Room
+from tests.browser.sizes import PHONE, PROJECTOR
+from tests.people.rooms import Room
 from tests.serving import PATIENCE, Served
+from tests.simulated.expect import expect
 
+OpenPage = Callable[..., Page]
 CONTEXT = (
     "(document.body.dataset.seat ? quorumscopeModules.get('js/teach/class/main.js').frame.ctx"
     " : quorumscopeModules.get('js/room/room.js').context)"
@@ -33,6 +35,9 @@ TIME = f"`${{({PLAYHEAD}.shown.time / 1e6).toFixed(3)}} s`"
 """Which moment a page shows; a student's has no clock."""
 PAUSED = '[data-action="time.toggle"][data-icon="play"]'
 CRASHED = re.compile("crashed")
+JOIN = """body => fetch('/api/join', {
+  method: 'POST', headers: {'content-type': 'application/json'}, body: JSON.stringify(body),
+}).then(it => it.ok)"""
 
 
 class Held:
@@ -49,15 +54,12 @@ class Held:
 
     def projector_beside_lead(self) -> Page:
         """In a second window of the lead's own browser."""
-        page = self.lead.context.new_page()
-        page.goto(f"{self.served.address}/class/{self.id}/projector")
-        return _when_ready(page)
+        return _when_ready(self.open_page(f"/class/{self.id}/projector", ready=False, beside=self.lead))
 
     def phone(self, name: str, **options: Any) -> Page:
         """A student's, who has joined already."""
         page = self.open_page("/healthz", PHONE, ready=False, **options)
-        joined = page.request.post(f"{self.served.address}/api/join", data={"id": self.id, "name": name})
-        assert joined.ok
+        assert page.evaluate(JOIN, {"id": self.id, "name": name})
         page.goto(f"{self.served.address}/class/{self.id}")
         page.locator(".k-bar-bottom").wait_for()
         return page
@@ -111,12 +113,13 @@ class Held:
 
     def together(self, *pages: Page, before: int = 0) -> int:
         """Waits until they all stand at the moment in the past that the server knows of; gives its event."""
-        rest, seen, end = None, set[str](), time.monotonic() + PATIENCE
-        while time.monotonic() < end:
+        rest, seen = None, set[str]()
+        for _ in range(int(PATIENCE * 4)):
             rest = self._rest()
             seen = {page.evaluate(TIME) for page in pages}
             if rest and rest[0] != before and seen == {f"{rest[1] / 1e6:.3f} s"}:
                 return rest[0]
+            pages[0].wait_for_timeout(250)
         raise AssertionError((rest, seen))
 
     @property
@@ -192,8 +195,8 @@ def skip_prediction(lead: Page) -> None:
 def tell_to_the_end(lead: Page) -> None:
     """The story of a prediction whose votes are shown, which marks its answer."""
     expect(lead.locator('body[data-prediction="story"]')).to_be_attached()
-    goes_on = "ctx => ctx.playhead.roomPlayer.isLast || void ctx.actions.run('story.go')"
-    lead.wait_for_function(goes_on, arg=lead.evaluate_handle(CONTEXT), polling=100)
+    goes_on = f"(ctx => ctx.playhead.roomPlayer.isLast || void ctx.actions.run('story.go'))({CONTEXT})"
+    lead.wait_for_function(goes_on, polling=100)
     expect(lead.locator(".k-results .right")).to_be_attached()
 
 

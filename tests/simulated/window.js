@@ -1,9 +1,13 @@
-/** A browser's window for a real page: happy-dom's document, with the clock and the network of `Surroundings`. Nothing is laid
- * out, and no style sheet applies, so every element is as large as the window. */
+/** A browser's window for a real page: happy-dom's document, with the clock and the network of `Surroundings`. */
 
 import {deflateRawSync, deflateSync, gunzipSync, gzipSync, inflateRawSync, inflateSync} from 'node:zlib';
-import {Element, GlobalWindow, HTMLCanvasElement, HTMLElement, OffscreenCanvas} from 'happy-dom';
+import {GlobalWindow, HTMLAnchorElement, HTMLElement} from 'happy-dom';
 import {Surroundings} from '../visitors/surroundings.js';
+import {brush, define, nothing} from './elements.js';
+import {mediaOf} from './media.js';
+import {follow, placeOf, send} from './place.js';
+import './shortcuts.js';
+import {computedStyle} from './styles.js';
 
 export const ORIGIN = 'http://localhost';
 /** server.py has the same. */
@@ -25,11 +29,6 @@ for (const name of [
 ])
   KEPT.delete(name);
 
-const define = (target, values) => {
-  for (const [name, value] of Object.entries(values))
-    Object.defineProperty(target, name, {value, configurable: true, writable: true});
-};
-
 /** @param {URL|string} url @returns {string} as the server is asked for it */
 export const addressOf = url => {
   const {pathname, search} = new URL(url, location.href);
@@ -38,11 +37,10 @@ export const addressOf = url => {
 
 export class PageWindow {
   /** It replaces the window of the page before.
-   * @param {{size: number[], local: Storage, session: Storage, file: (address: string) => Promise<string>, go: (url: string) => void}} tab
-   * @param {string} url @param {string} html @param {number} now the tab's time in ms */
-  constructor(tab, url, html, now) {
-    this.tab = tab;
-    const [width, height] = tab.size;
+   * @param {import('./tab.js').Tab} tab @param {string} url @param {string} html */
+  constructor(tab, url, html) {
+    const {now, device} = (this.tab = tab);
+    const [width, height] = device.size;
     const settings = {disableJavaScriptFileLoading: true, disableCSSFileLoading: true, disableErrorCapturing: true};
     const inner = (this.inner = new GlobalWindow({
       url,
@@ -56,11 +54,11 @@ export class PageWindow {
     const addListener = document.addEventListener;
     const around = (this.around = new Surroundings(''));
     document.addEventListener = addListener;
-    inner.open = address => tab.go(address);
+    this.media = mediaOf(device);
     Date.now = () => EPOCH_MS + now + around.clock.now;
     define(globalThis, {
       ...timersOf(around.clock),
-      ...placeOf(url, tab.go),
+      ...placeOf(url, tab),
       ...STAND_INS,
       window: globalThis,
       self: globalThis,
@@ -71,19 +69,33 @@ export class PageWindow {
       addEventListener: inner.addEventListener.bind(inner),
       removeEventListener: inner.removeEventListener.bind(inner),
       dispatchEvent: inner.dispatchEvent.bind(inner),
-      matchMedia(list) {
-        const queries = list.split(',').map(query => inner.matchMedia(query.trim())); // happy-dom would demand all of them
-        return queries.find(query => query.matches) ?? queries[0];
-      },
+      matchMedia: this.media.matchMedia,
       fetch: (address, init) => this.fetch(address, init),
+      BroadcastChannel: channelOf(tab),
+      confirm: question => (tab.tell('ask', question), true),
     });
+    define(navigator, {
+      language: device.locale,
+      languages: [device.locale],
+      maxTouchPoints: Number(device.has_touch),
+      clipboard: {writeText: async text => tab.tell('copy', text)},
+    });
+    followLinks(tab);
+    inner.addEventListener('submit', event => send(event, tab));
     define(document, {
       timeline: {currentTime: 0},
       fonts: {ready: Promise.resolve(), load: async () => [], addEventListener() {}},
       getAnimations: () => [],
     });
-    define(document, {querySelector: remembering(document.querySelector.bind(document))});
     document.write(html);
+  }
+
+  /** Tells the page that its tab's device has changed. */
+  resize() {
+    const [innerWidth, innerHeight] = this.tab.device.size;
+    define(globalThis, {innerWidth, innerHeight});
+    this.media.update();
+    dispatchEvent(new Event('resize'));
   }
 
   get hasWorkDue() {
@@ -95,10 +107,11 @@ export class PageWindow {
     return new Promise(resolve => setTimeout(resolve));
   }
 
-  async fetch(url, {method = 'GET', headers = {}, body = '', signal} = {}) {
+  async fetch(url, {method = 'GET', headers = {}, body = null, signal} = {}) {
     const address = addressOf(url);
     if (FILES.test(address)) return this.nextFrame().then(async () => new Response(await this.tab.file(address)));
-    const asked = {address, method, headers: Object.fromEntries(new Headers(headers)), body: body ?? ''};
+    const bytes = body instanceof Blob ? await body.arrayBuffer() : (body ?? '');
+    const asked = {address, method, headers: Object.fromEntries(new Headers(headers)), body: Buffer.from(bytes).toBase64()};
     const answer = await this.around.fetch(JSON.stringify(asked));
     signal?.throwIfAborted();
     return new Response(answer.body ? Buffer.from(answer.body, 'base64') : null, answer);
@@ -126,13 +139,6 @@ function namesOf(inner) {
   return [...names].filter(name => !KEPT.has(name));
 }
 
-/** Pages look for the same element in every frame, and happy-dom would search the whole document each time. */
-function remembering(find) {
-  const found = new Map();
-  const holds = (el, selector) => el?.isConnected && el.matches(selector);
-  return selector => (holds(found.get(selector), selector) ? found : found.set(selector, find(selector))).get(selector);
-}
-
 function timersOf(clock) {
   const setInterval = (fn, ms) => {
     const timer = {fn};
@@ -148,32 +154,35 @@ function timersOf(clock) {
   return {setInterval, clearInterval: clearTimeout, requestAnimationFrame, cancelAnimationFrame: clearTimeout};
 }
 
-/** @param {string} start @param {(url: string) => void} go loads another page */
-function placeOf(start, go) {
-  const url = new URL(start);
-  const visit = address => {
-    const to = new URL(address, url);
-    if (to.hash && to.href.split('#')[0] === url.href.split('#')[0]) url.hash = to.hash;
-    else go(to.href);
-  };
-  const methods = {
-    assign: visit,
-    replace: visit,
-    reload: () => go(url.href),
-    toString: () => url.href,
-    [Symbol.toPrimitive]: undefined,
-  };
-  const location = new Proxy(url, {
-    get: (_, name) => (name in methods ? methods[name] : url[name]),
-    set: (_, name, value) => (visit(name === 'href' ? value : Object.assign(new URL(url), {[name]: value})), true),
+/** happy-dom would load a link's page itself, and before the click has reached the document. */
+function followLinks(tab) {
+  const dispatch = HTMLElement.prototype.dispatchEvent;
+  define(HTMLAnchorElement.prototype, {
+    dispatchEvent(event) {
+      const isOwn = event.type === 'click' && this.hasAttribute('href') && event.eventPhase !== Event.CAPTURING_PHASE;
+      if (isOwn && !followed.has(event)) {
+        followed.add(event);
+        queueMicrotask(() => event.defaultPrevented || follow(this, tab));
+      }
+      return dispatch.call(this, event);
+    },
   });
-  const keep = (state, _, address) => {
-    history.state = state;
-    url.href = new URL(address ?? url, url).href;
-  };
-  const history = {state: null, replaceState: keep, pushState: keep};
-  return {location, history};
 }
+const followed = new WeakSet();
+
+const channelOf = tab =>
+  class extends EventTarget {
+    constructor(name) {
+      super();
+      tab.channels.add(Object.assign(this, {name}));
+    }
+    postMessage(data) {
+      tab.tell('broadcast', this.name, data);
+    }
+    close() {
+      tab.channels.delete(this);
+    }
+  };
 
 /** Node's own streams work in a thread, which simulated time would not wait for. */
 const streamOf = ways =>
@@ -187,32 +196,37 @@ const streamOf = ways =>
     }
   };
 
-/** It reports each element once, in the next frame. */
+/** It reports an element in the next frame, and again when that is shown, hidden or resized. */
 const observerOf = entryOf =>
   class {
+    widths = new Map();
     constructor(tell) {
       this.tell = tell;
     }
     observe(target) {
-      requestAnimationFrame(() => this.tell?.([{target, ...entryOf(target)}], this));
+      if (this.widths.has(target)) return;
+      this.widths.set(target, NaN);
+      requestAnimationFrame(() => this.look(target));
     }
-    unobserve() {}
+    look(target) {
+      if (!this.widths.has(target)) return;
+      requestAnimationFrame(() => this.look(target));
+      const before = this.widths.get(target);
+      if (this.widths.set(target, target.clientWidth).get(target) !== before) this.tell([{target, ...entryOf(target)}], this);
+    }
+    unobserve(target) {
+      this.widths.delete(target);
+    }
     disconnect() {
-      this.tell = null;
+      this.widths.clear();
     }
   };
 
-const nothing = () => {};
-const STYLE = new Proxy({getPropertyValue: () => ''}, {get: (style, name) => style[name] ?? ''});
 const STAND_INS = {
   CompressionStream: streamOf({'deflate-raw': deflateRawSync, deflate: deflateSync, gzip: gzipSync}),
   DecompressionStream: streamOf({'deflate-raw': inflateRawSync, deflate: inflateSync, gzip: gunzipSync}),
   ResizeObserver: observerOf(el => ({contentRect: el.getBoundingClientRect()})),
   IntersectionObserver: observerOf(el => ({isIntersecting: el.clientWidth > 0})),
-  BroadcastChannel: class extends EventTarget {
-    postMessage() {}
-    close() {}
-  },
   /** This network has no way but sockets. */
   EventSource: class {
     addEventListener(kind, listener) {
@@ -223,51 +237,8 @@ const STAND_INS = {
   Path2D: function () {
     return brush();
   },
-  getComputedStyle: () => STYLE,
+  getComputedStyle: computedStyle,
+  print: nothing,
   scrollTo: nothing,
   scrollBy: nothing,
 };
-
-/** The styles fold these away until *Details* is on. */
-const FOLDED = '.is-quiet .bottom, body:not(.panel-open) .panel, body:not(.diagram-open) .spacetime';
-/** @param {Element} el */
-export const isShown = el => el.isConnected && !el.closest(`[hidden], dialog:not([open])`);
-const sizeOf = el => (isShown(el) && !el.closest(FOLDED) ? [innerWidth, innerHeight * 0.7] : [0, 0]);
-
-for (const {prototype} of [Element, HTMLElement])
-  for (const kind of ['client', 'offset', 'scroll'])
-    for (const [axis, name] of ['Width', 'Height'].entries())
-      Object.defineProperty(prototype, kind + name, {
-        get() {
-          return Math.round(sizeOf(this)[axis]);
-        },
-      });
-
-define(Element.prototype, {
-  getBoundingClientRect() {
-    return new DOMRect(0, 0, ...sizeOf(this));
-  },
-  getClientRects() {
-    return isShown(this) ? [this.getBoundingClientRect()] : [];
-  },
-  animate: () => ({
-    cancel: nothing,
-    finish: nothing,
-    pause: nothing,
-    play: nothing,
-    addEventListener: nothing,
-    finished: Promise.resolve(),
-  }),
-  getAnimations: () => [],
-});
-
-/** It takes every call, and paints nothing. */
-const brush = () => {
-  const own = {
-    measureText: text => ({width: 7 * text.length}),
-    createLinearGradient: brush,
-    createRadialGradient: brush,
-  };
-  return new Proxy(own, {get: (_, name) => own[name] ?? nothing});
-};
-for (const {prototype} of [HTMLCanvasElement, OffscreenCanvas]) define(prototype, {getContext: brush});

@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 import shlex
-import time
 
 from playwright.sync_api import Locator, Page
 
 from tests.serving import Served
 
 BUTTONS = {">": ".lm-on", "again": ".la-return", "impossible": ".la-claim"}
-DOUBLE_PRESS_S = 0.45
+DOUBLE_PRESS_MS = 450
 """A second press within this time would be taken for half of a double tap."""
 AT_REST = """() => {
   const state = document.querySelector('.lm')?.dataset.state;
@@ -50,7 +49,7 @@ def play(page: Page, presses: str = "") -> str:
             type_line(page, *press.split(": ", 1))
         else:
             page.locator(BUTTONS.get(press, f'[data-move="{press}"]')).click()
-        time.sleep(DOUBLE_PRESS_S)
+        page.wait_for_timeout(DOUBLE_PRESS_MS)
         page.wait_for_function(AT_REST, polling=100)
     return page.locator(".lm").get_attribute("data-state") or ""
 

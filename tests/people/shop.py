@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-import time
-
 from playwright.sync_api import Locator, Page
 
-from tests.browser.moves import DOUBLE_PRESS_S
+from tests.people.moves import DOUBLE_PRESS_MS
 
 AT_REST = """() => {
   const {state} = document.querySelector('#shop')?.dataset ?? {};
@@ -18,8 +16,8 @@ TOOLS = {"restart": "crash", "resume": "pause", "heal": "cut"}
 
 def rest(page: Page) -> str:
     """Skip to the result, and return `open` or the kind of its ending."""
-    state: str = page.wait_for_function(AT_REST, polling=100).json_value()
-    return state
+    page.wait_for_function(AT_REST, polling=100)
+    return page.locator("#shop").get_attribute("data-state") or ""
 
 
 def thing(page: Page, name: str) -> Locator:
@@ -37,7 +35,7 @@ def touch(page: Page, name: str) -> None:
 
 
 def click(page: Page, name: str) -> None:
-    time.sleep(DOUBLE_PRESS_S)
+    page.wait_for_timeout(DOUBLE_PRESS_MS)
     page.locator(f'[data-do="{name}"]').click()
 
 
@@ -54,7 +52,7 @@ def make(page: Page, move: str) -> None:
         click(page, TOOLS.get(verb, verb))
         click(page, move)
     else:
-        time.sleep(DOUBLE_PRESS_S)
+        page.wait_for_timeout(DOUBLE_PRESS_MS)
         for name in [" ".join(names)] if verb == "deliver" else names:
             touch(page, name)
         if verb != "send" and page.locator("#shop.is-choosing").count():

@@ -1,0 +1,1 @@
+"""How people operate the pages. Simulated pages and real browsers share these helpers."""

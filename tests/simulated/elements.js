@@ -1,0 +1,94 @@
+/** What pages need of an element, and happy-dom lacks. Nothing is laid out: whatever is rendered is as large as the window. */
+
+import {Element, HTMLCanvasElement, HTMLDialogElement, HTMLElement, OffscreenCanvas, SVGElement} from 'happy-dom';
+import {tabStops} from './input.js';
+import {topLayer} from './selectors.js';
+import {isRendered, isVisible} from './styles.js';
+
+export const define = (target, values) => {
+  for (const [name, value] of Object.entries(values))
+    Object.defineProperty(target, name, {value, configurable: true, writable: true});
+};
+export const nothing = () => {};
+
+const sizeOf = el => (isRendered(el) ? [innerWidth, innerHeight * 0.7] : [0, 0]);
+
+for (const {prototype} of [Element, HTMLElement])
+  for (const kind of ['client', 'offset', 'scroll'])
+    for (const [axis, name] of ['Width', 'Height'].entries())
+      Object.defineProperty(prototype, kind + name, {
+        get() {
+          return Math.round(sizeOf(this)[axis]);
+        },
+      });
+
+Object.defineProperty(HTMLElement.prototype, 'offsetParent', {
+  get() {
+    return isRendered(this) ? document.body : null;
+  },
+});
+
+define(Element.prototype, {
+  getBoundingClientRect() {
+    return new DOMRect(0, 0, ...sizeOf(this));
+  },
+  getClientRects() {
+    return isRendered(this) ? [this.getBoundingClientRect()] : [];
+  },
+  checkVisibility() {
+    return isVisible(this);
+  },
+  showPopover() {
+    topLayer.add(this);
+  },
+  hidePopover() {
+    topLayer.delete(this);
+  },
+  animate: () => ({
+    cancel: nothing,
+    finish: nothing,
+    pause: nothing,
+    play: nothing,
+    addEventListener: nothing,
+    finished: Promise.resolve(),
+  }),
+  getAnimations: () => [],
+});
+
+/** Something hidden takes no focus. */
+for (const {prototype} of [HTMLElement, SVGElement]) {
+  const {focus} = prototype;
+  define(prototype, {
+    focus() {
+      if (isVisible(this)) focus.call(this);
+    },
+  });
+}
+
+const {close} = HTMLDialogElement.prototype;
+const openers = new WeakMap();
+define(HTMLDialogElement.prototype, {
+  showModal() {
+    openers.set(this, document.activeElement);
+    topLayer.add(this);
+    this.setAttribute('open', '');
+    (this.querySelector('[autofocus]') ?? tabStops(this)[0] ?? this).focus();
+  },
+  close(value = this.returnValue) {
+    if (!this.open) return;
+    topLayer.delete(this);
+    openers.get(this)?.focus();
+    close.call(this, value);
+  },
+});
+
+/** It takes every call, and paints nothing. */
+export const brush = () => {
+  const own = {
+    measureText: text => ({width: 7 * text.length}),
+    createLinearGradient: brush,
+    createRadialGradient: brush,
+  };
+  return new Proxy(own, {get: (_, name) => own[name] ?? nothing});
+};
+for (const {prototype} of [HTMLCanvasElement, OffscreenCanvas]) define(prototype, {getContext: brush});
