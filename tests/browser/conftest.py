@@ -22,13 +22,12 @@ from playwright.sync_api import (
     sync_playwright,
 )
 
-from tests.browser.pages import PATIENCE_MS, Pages, Running, draw_seldom
+from tests.browser.pages import PATIENCE_MS, Pages, Running, draw_seldom, patience_now
 from tests.browser.sizes import WIDE
 from tests.browser.visible_text import expect_visible_text
 from tests.find_chromium import find
 from tests.needs import need
 from tests.people.rooms import Room
-from tests.second_tries import patience_of
 from tests.serving import Served, serving
 
 FLAGS = (
@@ -103,9 +102,8 @@ def launch(playwright: Playwright) -> Browser:
 
 
 @pytest.hookimpl(tryfirst=True)
-def pytest_runtest_setup(item: pytest.Item) -> None:
-    """Also before a second try."""
-    Running.patience_ms = 1000 * patience_of(item)
+def pytest_runtest_setup() -> None:
+    Running.patience_ms = 1000 * patience_now()
     expect.set_options(timeout=Running.patience_ms)
 
 

@@ -1,7 +1,6 @@
 """Pages for fixtures, and rooms at a given moment.
 
-Tests share a page or a room only if none of them changes it. A second try gets new ones, so it would hide
-what an earlier test has left behind.
+Tests share a page or a room only if none of them changes it.
 """
 
 from __future__ import annotations

@@ -6,8 +6,10 @@ address: a process starts, and reads programs that the last test's page had read
 
 from __future__ import annotations
 
+import os
 from collections.abc import Callable
 from functools import partial
+from pathlib import Path
 from typing import Any
 
 from axe_playwright_python.sync_playwright import Axe
@@ -17,26 +19,12 @@ from tests.people.controls import drawn
 from tests.serving import PATIENCE
 
 PATIENCE_MS = 1000 * PATIENCE
+IDLE_PATIENCE = 60
+"""Seconds that a journey waits for its page on an idle machine."""
+PATIENCE_PER_LOAD = 15
+"""And for each process that a processor has to serve."""
 
-FEW_FRAMES = """
-  const flying = new Map(), animate = Element.prototype.animate;
-  Element.prototype.animate = function (...how) {
-    const motion = animate.apply(this, how);
-    motion.pause();
-    return Object.defineProperty(motion, 'startTime', {set: began => flying.set(motion, began)});
-  };
-  requestAnimationFrame = draw => setTimeout(() => {
-    for (const [motion, began] of flying)
-      if (motion.playState === 'paused') motion.currentTime = document.timeline.currentTime - began;
-      else flying.delete(motion);
-    draw(performance.now());
-  }, 250);
-  cancelAnimationFrame = clearTimeout;
-"""
-"""Four pictures a second, as on a very weak phone, also of what the browser itself would move:
-without a graphics card sixty keep more than one processor busy. And whoever counts on being drawn at once is
-found out."""
-
+CLOCK = Path(__file__).with_name("clock.js").read_text(encoding="utf-8")
 
 NOTE_CONNECTIONS = """
   globalThis.testConnections = [];
@@ -65,8 +53,13 @@ class Running:
     patience_ms = PATIENCE_MS
 
 
+def patience_now() -> float:
+    """Return a wait's seconds: a wrong label should fail soon, and a busy machine not at all."""
+    return IDLE_PATIENCE + PATIENCE_PER_LOAD * os.getloadavg()[0] / (os.cpu_count() or 1)
+
+
 def draw_seldom(browser: Browser) -> None:
-    """Whatever is opened in it from now on draws few pictures, and waits for a busy machine."""
+    """Whatever is opened in it from now on has the tests' clock, and waits for a busy machine."""
     for name in ("new_context", "new_page"):
         setattr(browser, name, partial(_opened, getattr(browser, name)))
 
@@ -74,7 +67,7 @@ def draw_seldom(browser: Browser) -> None:
 def _opened(open_it: Callable[..., Any], **options: Any) -> Any:
     made = open_it(**options)
     made.set_default_timeout(Running.patience_ms)
-    made.add_init_script(FEW_FRAMES + NOTE_CONNECTIONS + OVERLAY_SCROLLBARS)
+    made.add_init_script(CLOCK + NOTE_CONNECTIONS + OVERLAY_SCROLLBARS)
     return made
 
 
@@ -83,8 +76,7 @@ LEAVE = """() => {
   localStorage.clear();
   sessionStorage.clear();
   Storage.prototype.setItem = () => {};
-  for (let timer = setTimeout(() => {}); timer; timer--) clearTimeout(timer);
-  requestAnimationFrame = setTimeout = setInterval = () => 0;
+  testClock.end();
   for (const open of testConnections) (open.close ?? open.terminate).call(open);
   document.documentElement.replaceChildren();
   history.replaceState(null, '', '/left');
