@@ -26,7 +26,6 @@ from tests.isolation import protocols_restored
 from tests.needs import look_everywhere, need, report
 from tests.postgresql import Postgresql, shared
 from tests.progress import Progress
-from tests.second_tries import SecondTries
 from tests.simulated.browsers import Browsers, started_browsers
 
 ROOT = Path(__file__).parents[1]
@@ -77,12 +76,6 @@ def _registry_of_a_file() -> Iterator[None]:
         yield
 
 
-@pytest.fixture
-def tmp_path(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """In place of pytest's own fixture, whose teardown fails after a second try."""
-    return tmp_path_factory.mktemp("test")
-
-
 @pytest.fixture(scope="session")
 def common_folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """All processes of a run have it in common."""
@@ -112,7 +105,6 @@ def pytest_xdist_auto_num_workers(config: pytest.Config) -> Generator[None, int,
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    config.pluginmanager.register(SecondTries())
     if not hasattr(config, "workerinput"):
         config.pluginmanager.register(Progress(config))
 

@@ -17,7 +17,7 @@ def describe_failure(report: pytest.TestReport) -> str:
     lines = report.longreprtext.splitlines()
     places = [line for line in lines if re.match(r"(\S*/)?test_\w+\.py:\d+:", line)]
     error = [line for line in lines if line.startswith("E ")] or lines[-MAX_LINES:]
-    head = f"{'FAILED' if report.failed else 'FIRST TRY FAILED'} {report.nodeid}"
+    head = f"FAILED {report.nodeid}"
     return "\n  ".join([head, *places, *(line[:200] for line in error[:MAX_LINES])])
 
 
@@ -35,7 +35,7 @@ class Progress:
         self.done += 1
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
-        if report.failed or str(report.outcome) == "retried":
+        if report.failed:
             self.say(describe_failure(report))
 
     def say(self, text: str) -> None:
