@@ -13,6 +13,7 @@ SUITES = ("basic", "ci", "long", "slow")
 """Each test is in exactly one of the first three. `slow` is a part of `long`."""
 LEFT_TO_CI = (
     "tests/browser/",
+    "tests/pages/",
     "tests/visitors/",
     "tests/transcripts/",
     "tests/predictions/",

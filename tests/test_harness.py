@@ -1,11 +1,9 @@
-"""The order of tests, their second tries, their suites, and what they leave behind."""
+"""The order of tests, their suites, and what they leave behind."""
 
-import os
 import re
 import subprocess
 import sys
 from pathlib import Path
-from types import SimpleNamespace
 
 import pytest
 
@@ -14,28 +12,19 @@ from app.texts import as_json
 from protocols.registry import PROTOCOLS
 from tests.isolation import protocols_restored
 from tests.progress import Progress
-from tests.second_tries import patience_of
 
 ROOT = Path(__file__).parents[1]
 CONFTEST = """
 from tests.progress import Progress
-from tests.second_tries import SecondTries
 
 def pytest_configure(config):
-    config.addinivalue_line("markers", "browser: drives a browser")
-    config.pluginmanager.register(SecondTries())
     config.pluginmanager.register(Progress(config))
 """
-FAILS_ONCE = """
+FIVE_TESTS = """
 import pytest
-tried = set()
 
-@pytest.mark.browser
-@pytest.mark.parametrize("n", range({}))
-def test_it(n):
-    is_first = n not in tried
-    tried.add(n)
-    assert not is_first, "too early"
+@pytest.mark.parametrize("n", range(5))
+def test_it(n): ...
 """
 
 
@@ -45,37 +34,12 @@ def run(folder: Path, *options: str) -> subprocess.CompletedProcess[str]:
     return subprocess.run([*command, *options], cwd=ROOT, capture_output=True, encoding="utf-8", check=False)
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(("count", "workers", "code"), [(10, 0, 0), (11, 0, 1), (11, 1, 1)])
-def test_second_tries_are_named_and_eleven_fail_a_run(
-    tmp_path: Path, count: int, workers: int, code: int
-) -> None:
-    (tmp_path / "test_a.py").write_text(FAILS_ONCE.format(count), encoding="utf-8")
-    done = run(tmp_path, f"--numprocesses={workers}")
-    assert (done.returncode, f"{count} passed" in done.stdout) == (code, True), done.stdout
-    assert re.findall(r"SECOND TRY \S*test_a.py::test_it\[(\d+)]", done.stdout) == [*map(str, range(count))]
-    assert "too early" in done.stdout
-
-
 @pytest.mark.ci
 def test_a_failure_is_reported_before_the_next_test_ends(tmp_path):
-    tests = FAILS_ONCE.format(1) + "def test_wrong(): assert 'a' == 'b'\ndef test_last(): print('the last')"
+    tests = "def test_wrong(): assert 'a' == 'b'\ndef test_last(): print('the last')"
     (tmp_path / "test_a.py").write_text(tests, encoding="utf-8")
     before = run(tmp_path, "-s").stdout.partition("the last")[0]
-    assert re.search(r"FIRST TRY FAILED \S*::test_it\[0]\n.*test_a.py:10: .*\n.*too early", before)
-    assert re.search(r"\nFAILED \S*::test_wrong\n.*test_a.py:11: .*\n.*'a' == 'b'", before)
-
-
-def test_patience_grows_with_the_load_and_in_a_second_try(request, monkeypatch):
-    def first_and_second(load):
-        monkeypatch.setattr("os.getloadavg", lambda: (load * os.cpu_count(), 0, 0))
-        item = SimpleNamespace(stash=pytest.Stash(), get_closest_marker=request.node.get_closest_marker)
-        return patience_of(item), patience_of(item)
-
-    assert first_and_second(0) == (30, 60)
-    assert first_and_second(10) == (80, 160)
-    request.applymarker(pytest.mark.patience(90))
-    assert first_and_second(0) == (90, 180)
+    assert re.search(r"\nFAILED \S*::test_wrong\n.*test_a.py:1: .*\n.*'a' == 'b'", before)
 
 
 KINDS = """
@@ -148,10 +112,10 @@ def test_a_long_run_says_what_it_is_doing(pytestconfig):
     assert progress.describe(9) == "1 of 9 done. Running: b.py"
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_a_seed_gives_one_order_also_to_a_selection(tmp_path: Path) -> None:
     for name in "abcd":
-        (tmp_path / f"test_{name}.py").write_text(FAILS_ONCE.format(5), encoding="utf-8")
+        (tmp_path / f"test_{name}.py").write_text(FIVE_TESTS, encoding="utf-8")
 
     def order(*options: str) -> list[str]:
         return re.findall(r"test_(\w)\.py::test_it\[(\d)]", run(tmp_path, "--collect-only", *options).stdout)
