@@ -5,6 +5,7 @@ from __future__ import annotations
 from playwright.sync_api import Locator, Page
 
 from tests.people.moves import DOUBLE_PRESS_MS
+from tests.serving import Served
 
 AT_REST = """() => {
   const {state} = document.querySelector('#shop')?.dataset ?? {};
@@ -20,6 +21,19 @@ def rest(page: Page) -> str:
     return page.locator("#shop").get_attribute("data-state") or ""
 
 
+def solution_of(page: Page, served: Served) -> list[str]:
+    """Return the moves that solve the round on screen."""
+    lesson, step = (page.locator("#shop").get_attribute("data-round") or "").split("/")
+    moves: list[str] = served.http.get(f"/api/lessons/{lesson}/steps/{step}/play").json()["round"]["solution"]
+    return moves
+
+
+def solved(page: Page) -> list[str]:
+    """Return the challenges that this browser has stored."""
+    keys: list[str] = page.evaluate("Object.keys(localStorage)")
+    return [key.partition(":")[2] for key in keys if key.startswith("quorumscope.progress.challenge")]
+
+
 def thing(page: Page, name: str) -> Locator:
     return page.locator(f'.sp-picture [data-id="{name}"]:has(.halo)')
 
@@ -31,7 +45,7 @@ def centre(page: Page, name: str) -> tuple[float, float]:
 
 
 def touch(page: Page, name: str) -> None:
-    page.mouse.click(*centre(page, name))
+    thing(page, name).locator(".halo").first.click(force=True)
 
 
 def click(page: Page, name: str) -> None:
@@ -40,7 +54,7 @@ def click(page: Page, name: str) -> None:
 
 
 def make(page: Page, move: str) -> None:
-    """Make a move with the pointer, in the picture wherever it has a gesture."""
+    """Make a move with the pointer, in the picture wherever it has a gesture. Drags need a real browser."""
     verb, *names = move.split()
     if verb == "cut":
         _cut(page, names)
