@@ -1,10 +1,13 @@
 """How a teacher operates the desk, and a student the phone. Texts are named by their keys."""
 
+import json
+import zlib
+
 from playwright.sync_api import Locator, Page
 
 from app.sim.errors import sentence
 from tests.people.controls import switch_details
-from tests.people.held import Held
+from tests.people.held import CONTEXT, Held
 from tests.simulated.expect import expect
 
 
@@ -30,6 +33,71 @@ def choose_answer(phone: Page, words: str) -> None:
 
 def main_button(lead: Page) -> Locator:
     return lead.locator(".k-next .primary")
+
+
+def caption(page: Page) -> Locator:
+    return page.locator(".caption-words:visible")
+
+
+def tab(page: Page, name: str) -> Locator:
+    return page.locator("#topbar :is(.top-tabs > a, .lens-tab):visible", has_text=name).first
+
+
+def advance(lead: Page, label: str) -> None:
+    """Press the clicker as soon as the forward button has this label."""
+    expect(main_button(lead)).to_have_text(label)
+    lead.keyboard.press("PageDown")
+
+
+def go_on(lead: Page, *keys: str) -> None:
+    """Click the forward button each time that it has the next of these texts."""
+    for key in keys:
+        button(lead.locator(".k-next"), key).click()
+
+
+def predict_and_reveal(lead: Page) -> None:
+    """Nobody answers."""
+    go_on(lead, "class.predict.ask", "class.step.votes", "class.step.anyway")
+
+
+def _read_on(lead: Page) -> None:
+    said = caption(lead).inner_text()
+    lead.keyboard.press("PageDown")
+    expect(caption(lead)).not_to_have_text(said)
+
+
+def read_to_the_end(lead: Page) -> None:
+    """Press on while the story has sentences left."""
+    expect(main_button(lead)).to_have_text(text("story.go"))
+    while main_button(lead).all_inner_texts() == [text("story.go")]:
+        _read_on(lead)
+
+
+IS_AT_RESULT = f"""() => {{ const {{narrator, lens, playhead}} = {CONTEXT};
+  return playhead.player.isLast || narrator.narrationOf(lens.service)?.key.includes('.answer.') }}"""
+"""The desk's button changes its words a moment later."""
+
+
+def run_to_its_end(lead: Page, wall: Page) -> None:
+    """After an experiment's votes. The wall marks no answer before the last sentence."""
+    expect(main_button(lead)).to_have_text(text("story.go"))
+    while main_button(lead).inner_text() == text("story.go") and not lead.evaluate(IS_AT_RESULT):
+        expect(wall.locator(".k-results")).to_be_visible()
+        assert not wall.locator(".k-results .right, .k-why").count()
+        _read_on(lead)
+
+
+def choose_part(page: Page, index: int) -> Locator:
+    """Choose a card of the filmstrip, and return what stands beside the cards."""
+    page.locator(".fs-card").nth(index).click()
+    return page.locator(".fs-pane")
+
+
+def go_to_screen(lead: Page, screen: str) -> None:
+    """Jump to a screen from the desk's overview."""
+    button(lead, "class.storyboard").click()
+    row = choose_part(lead, int(screen.partition("/")[0])).locator(f'[data-screen="{screen}"]')
+    button(row, "storyboard.jump").click()
 
 
 def begin(held: Held) -> None:
@@ -83,3 +151,15 @@ def reveal_unanswered(lead: Page) -> None:
 def end_class(lead: Page) -> None:
     for key in ("class.end", "class.yes"):
         button(lead, key).click()
+
+
+def answer_practice(held: Held, phone: Page, rule: str = "") -> None:
+    """The first student answers a round rightly, or by this wrong rule."""
+    phone.locator(".pq-submit").wait_for()
+    key = json.loads(zlib.decompress(held.session.state.question.practice.variant_of("p1").sheet))["key"]
+    chosen = next(it for it in key["mistakes"] if it["rule"] == rule) if rule else key
+    for field, options in chosen["response"].items():
+        for option in options:
+            phone.locator(f'[data-field="{field}"][data-option="{option}"]').first.click()
+    button(phone, "class.practice.send").dblclick()  # an empty selection takes two presses
+    expect(phone.get_by_text("Sent:")).to_be_visible()

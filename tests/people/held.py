@@ -80,6 +80,10 @@ class Held:
         for text in commands:
             self.served.inside(partial(room.command, text, None))
 
+    def say(self, by: str, *events: Any) -> None:
+        """Tell the class of these events, without a page."""
+        self.served.inside(lambda: [self.session.say(by, it) for it in events])
+
     def begin(self) -> None:
         self.lead.get_by_role("button", name="Begin", exact=True).click()
         expect(self.lead.get_by_role("button", name="Begin", exact=True)).to_have_count(0)
@@ -153,6 +157,13 @@ def on_room(open_page: OpenPage, room: Room, after: int = 400_000) -> Held:
     branch.playing = False
     room.served.inside(lambda: branch.timeline.advance(after))
     return _opened(open_page, room.served, {"room": room.id}, Authorization=f"Bearer {room.token}")
+
+
+def begun(open_page: OpenPage, room: Room, **options: int) -> Held:
+    """On this room, with a desk that has left the lobby."""
+    held = on_room(open_page, room, **options)
+    held.begin()
+    return held
 
 
 def on_lesson(open_page: OpenPage, served: Served, lesson: str, step: str = "") -> Held:
