@@ -15,6 +15,7 @@ import signal
 import sys
 from collections.abc import Generator, Iterator
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from hypothesis import settings
@@ -64,9 +65,15 @@ def computing_here(monkeypatch: pytest.MonkeyPatch) -> None:
 
     def compute(_process: WorkerProcess, packed: bytes) -> object:
         work, args = pickle.loads(packed)
-        return work(*args)
+        return pickle.loads(pickle.dumps(work(*args)))
 
     monkeypatch.setattr(WorkerProcess, "compute", compute)
+
+
+@pytest.fixture
+def no_refill(monkeypatch: pytest.MonkeyPatch) -> None:
+    """No limit on a rate gives anything back, however long the test takes."""
+    monkeypatch.setattr("app.rooms.bucket.time", SimpleNamespace(monotonic=lambda: 0.0))
 
 
 @pytest.fixture(scope="module", autouse=True)

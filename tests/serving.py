@@ -8,16 +8,17 @@ import sys
 import threading
 import time
 from collections.abc import Callable, Coroutine, Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, suppress
+from contextvars import ContextVar
 from functools import partial
 from http.client import HTTPResponse
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
-from types import TracebackType
+from types import SimpleNamespace, TracebackType
 from typing import TYPE_CHECKING, Any, Self
 
 import httpx
-import uvicorn
+import uvicorn.server
 from starlette.datastructures import State
 from websockets.exceptions import ConnectionClosed
 from websockets.sync.client import ClientConnection, connect
@@ -33,6 +34,25 @@ if TYPE_CHECKING:
 LIVE_TOKEN = "the-live-token"
 PATIENCE = 120.0
 """Seconds that a test waits for what must come: a busy machine is slow, not wrong."""
+
+
+_is_ending: ContextVar[asyncio.Event] = ContextVar("is_ending")
+
+
+async def _sleep_unless_ending(seconds: float) -> None:
+    """uvicorn looks ten times a second whether it must end, and then sleeps once more."""
+    with suppress(TimeoutError):
+        await asyncio.wait_for(_is_ending.get(asyncio.Event()).wait(), seconds)
+    await asyncio.sleep(0.001)
+
+
+vars(uvicorn.server)["asyncio"] = SimpleNamespace(**vars(asyncio) | {"sleep": _sleep_unless_ending})
+
+
+class QuickSettings(Settings):
+    """Nothing is read or joined ahead."""
+
+    prepares = False
 
 
 def http_client(address: str) -> httpx.Client:
@@ -67,6 +87,7 @@ class Served:
         self.http = http_client(address)
         self._server = server
         self._loop: asyncio.AbstractEventLoop | None = None
+        self._ending = asyncio.Event()
 
     def client(self) -> httpx.Client:
         """Return an HTTP client with cookies of its own."""
@@ -77,6 +98,9 @@ class Served:
 
     def end(self) -> None:
         self._server.should_exit = True
+        if self._loop is not None:
+            with suppress(RuntimeError):  # it has ended already
+                self._loop.call_soon_threadsafe(self._ending.set)
 
     @property
     def sockets(self) -> list[ViewerProtocol]:
@@ -98,6 +122,7 @@ class Served:
     def run(self, sock: Any) -> None:
         async def main() -> None:
             self._loop = asyncio.get_running_loop()
+            _is_ending.set(self._ending)
             await self._server.serve(sockets=[sock])
 
         with asyncio.Runner(loop_factory=self._server.config.get_loop_factory()) as runner:
@@ -117,7 +142,8 @@ class Served:
 def serving(*, ready: bool = True, beside: Path | None = None, **settings: Any) -> Iterator[Served]:
     """`ready=False`: it may still be bringing its rooms back. `beside`: the folder that workers share."""
     usual = {"port": 0, "live_token": LIVE_TOKEN, "zookeeper": False, "database": ":memory:"}
-    chosen = Settings.model_validate(usual | settings)
+    patient = {"hello_seconds": PATIENCE, "zookeeper_hello_seconds": PATIENCE}
+    chosen = QuickSettings.model_validate(usual | patient | settings)
     server = build(chosen)
     if beside is not None:
         server.work_beside(beside, os.getppid())

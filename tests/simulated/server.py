@@ -17,7 +17,7 @@ from app.rendering.first_picture import FirstPictures
 from app.server.application import all_routers, create_app
 from app.settings import Settings
 from app.site.storage import Browser
-from tests.serving import LIVE_TOKEN
+from tests.serving import LIVE_TOKEN, QuickSettings
 
 ORIGIN = "http://localhost"
 EPOCH = 1_800_000_000
@@ -65,10 +65,6 @@ class Disk:
 
     async def keep(self, changed: dict[int, bytes], count: int) -> None:
         self._pages = {number: page for number, page in (self._pages | changed).items() if number < count}
-
-
-class QuickSettings(Settings):
-    prepares = False
 
 
 class Server:
