@@ -11,7 +11,7 @@ import statistics
 import time
 from collections.abc import Iterable, Iterator
 
-from app.rooms.hub import GARBAGE
+from app.rooms.hub import GC_THRESHOLDS
 from app.sim.build import build
 from app.sim.cluster import FOREVER, Cluster
 from app.sim.config import read_config
@@ -48,7 +48,7 @@ def speed_with_laws(service: str) -> float:
     """Beside the speed without. The two runs take turns batch by batch: the machine's speed changes by more
     than laws cost, but not so quickly."""
     judged, unjudged = working(service), working(service, judged=False)
-    gc.set_threshold(GARBAGE)  # as in a server; else one of the two pays for a search through everything
+    gc.set_threshold(*GC_THRESHOLDS)  # as in a server; else one of the two pays for a full search
     gc.collect()
     gc.freeze()
     with_laws = without = 0.0
