@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Collection, Iterator
 from contextlib import suppress
 from time import process_time
 
@@ -69,12 +69,15 @@ def texts(length: int) -> Iterator[tuple[str, str]]:
     yield "deeper and deeper", "".join(" " * n + "a:\n" for n in range(int((2 * length) ** 0.5)))
 
 
-def grows(read: Callable[[str], object]) -> list[str]:
+SHAPES = [name for name, _ in texts(16)]
+
+
+def grows(read: Callable[[str], object], shapes: Collection[str] = SHAPES) -> list[str]:
     """The texts for which twice the length is more than three times the work, of a processor."""
     return [
         name
         for (name, one), (_, two), (_, four) in zip(*(texts(LENGTH * n) for n in (1, 2, 4)), strict=True)
-        if _grows(read, one, two) and _grows(read, two, four)
+        if name in shapes and _grows(read, one, two) and _grows(read, two, four)
     ]
 
 

@@ -1,8 +1,4 @@
-"""The examples of docs/deployment.md for proxies, as they stand there and in deploy/.
-
-On a busy machine a real proxy may give up in the middle of an answer, as Caddy 2.6 did once. So each has a
-second try, and the report names it.
-"""
+"""The examples of docs/deployment.md for proxies, as they stand there and in deploy/."""
 
 import re
 import subprocess
@@ -19,7 +15,6 @@ from tests.serving import PATIENCE, Member, Served, hosting, http_client, servin
 ROOT = Path(__file__).parent.parent
 MANUAL = (ROOT / "docs/deployment.md").read_text(encoding="utf-8")
 PREFIX = "/quorumscope"
-pytestmark = pytest.mark.flaky(retries=1)
 
 
 def examples(language: str) -> list[str]:

@@ -26,7 +26,7 @@ def test_every_file_and_every_name_in_the_docs_is_offered() -> None:
     assert {name.replace("_", "-") for name in re.findall(r"-m benchmarks[ .]([\w-]+)", docs)} <= offered
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_every_benchmark_can_be_imported_and_has_something_to_run() -> None:
     python("-c", "import " + ", ".join(f"benchmarks.{file.stem}" for file in FILES))
     runs = re.compile(r'^(def report\(|if __name__ == "__main__")', re.MULTILINE)

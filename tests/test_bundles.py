@@ -16,7 +16,7 @@ from app.bundles.syntax import find_nodes, minify, parse_code
 from app.rendering.scripts import modules_of
 from app.resources import STATIC
 from tests.node import node
-from tests.sweeping import for_each
+from tests.sweeping import for_each, split
 
 MODULES = sorted(file.relative_to(STATIC).as_posix() for file in (STATIC / "js").rglob("*.js"))
 
@@ -53,10 +53,11 @@ def test_what_a_module_fetches_later_is_served() -> None:
     assert {it.relative_to(STATIC).as_posix() for it in files} <= fetched_later()
 
 
-@pytest.mark.slow
-def test_imports_are_found_in_the_text() -> None:
+@pytest.mark.ci
+@pytest.mark.parametrize("names", split(MODULES, 100))
+def test_imports_are_found_in_the_text(names: list[str]) -> None:
     """Without reading it as a program, as `closure` does."""
-    assert [name for name in MODULES if names_with_imports([name]) != closure([name]).keys()] == []
+    assert [name for name in names if names_with_imports([name]) != closure([name]).keys()] == []
 
 
 @pytest.mark.ci
@@ -248,8 +249,8 @@ def test_a_minified_program_does_the_same(tmp_path: Path) -> None:
     assert results([minify(body.encode()).decode() for body in SPACE_MATTERS]) == results(SPACE_MATTERS)
 
 
-@pytest.mark.slow
-@for_each("name", MODULES)
+@pytest.mark.ci
+@for_each("name", MODULES, sample=60)
 def test_a_minified_module_has_the_same_syntax_tree(name: str) -> None:
     it = module(name)
     trees = (str(parse_code(code.encode())) for code in (it.function_text, it.function))

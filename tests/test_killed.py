@@ -5,8 +5,6 @@ import contextlib
 import os
 import signal
 import socket
-import subprocess
-import sys
 import threading
 import time
 from collections.abc import Callable, Iterator
@@ -22,6 +20,7 @@ from websockets.exceptions import ConnectionClosed
 
 from app.sim.config import read_config
 from app.sim.timeline import Timeline
+from tests.forked import start_server
 from tests.serving import PATIENCE, Member, http_client
 
 pytestmark = pytest.mark.ci
@@ -34,13 +33,7 @@ LOAD = {"clients": 1, "speed": 0.2, "script": [{"at": "0ms", "do": ["load c1 40m
 class Process:
     def __init__(self, folder: Path, **settings: str) -> None:
         chosen = {"PORT": "0", "ZOOKEEPER": "false", "DATABASE": str(folder / "q.db"), **settings}
-        self.child = subprocess.Popen(
-            [sys.executable, "-m", "app", "serve"],
-            env=os.environ | {f"QUORUMSCOPE_{name}": value for name, value in chosen.items()},
-            cwd=ROOT,
-            stdout=subprocess.PIPE,
-            text=True,
-        )
+        self.child = start_server(**chosen)
         assert self.child.stdout is not None
         self.address = self.child.stdout.readline().split()[-1]
         self.token = self.child.stdout.readline().rpartition("=")[2].strip()
@@ -145,7 +138,6 @@ def _is_as_it_was(server: Process, driver: Driver) -> None:
         assert following == list(range(seen + 1, seen + 1 + len(following)))
 
 
-@pytest.mark.slow
 def test_real_zookeeper_clients_keep_their_sessions_and_what_was_acknowledged(tmp_path: Path) -> None:
     port = five_free_ports()
     settings = {"ZOOKEEPER": "true", "ZOOKEEPER_PORT": str(port), "SPEED": "max"}
@@ -173,7 +165,6 @@ def test_real_zookeeper_clients_keep_their_sessions_and_what_was_acknowledged(tm
 SIZES = (0, 1, 4_096, 4_097, 9_001, 100_000, 1_000_000)
 
 
-@pytest.mark.slow
 def test_acknowledged_znodes_of_every_size_are_whole_after_each_end(tmp_path: Path) -> None:
     """Those of a megabyte have a keyframe each: what is forgotten for its sake must be in it."""
     port = five_free_ports()
@@ -223,7 +214,6 @@ def five_free_ports() -> int:
     raise AssertionError("no port is free")
 
 
-@pytest.mark.slow
 def test_killed_again_and_again_the_moment_it_has_answered(tmp_path: Path) -> None:
     told: list[str] = []
     made: dict[str, str] = {}

@@ -13,9 +13,10 @@ from starlette.routing import Route
 
 from app.server.application import all_routers
 from scripts.looks.__main__ import compare, main, views_named
-from scripts.looks.camera import Shot
+from scripts.looks.camera import WINDOWS, Shot
 from scripts.looks.pages import VIEWS
 from scripts.looks.sheets import Pair, Row, worth_a_look, write_sheets
+from tests.sweeping import sampled
 
 ROOT = Path(__file__).parents[1]
 FOR_PROGRAMS = re.compile(r"^/api/(?!docs$)|\.(json|png|ico|xz|zip|txt|{kind})$")
@@ -87,9 +88,10 @@ def test_a_wrong_name_gets_one_sentence(argument: str, said: str, capsys: pytest
     assert capsys.readouterr().err.startswith(said)
 
 
-@pytest.mark.slow
 @pytest.mark.needs("Playwright's driver", "Chromium")
-def test_only_the_pages_that_differ_between_two_trees_are_found(tmp_path: Path) -> None:
+@pytest.mark.parametrize("unchanged", sampled([["manual"], ["live-raft", "class-lead"]], 1))
+def test_only_the_pages_that_differ_between_two_trees_are_found(tmp_path, monkeypatch, unchanged) -> None:
+    monkeypatch.delitem(WINDOWS, "laptop")
     old = tmp_path / "old"
     for folder in ("app", "docs", "protocols", "scenarios", "static", "templates"):
         shutil.copytree(ROOT / folder, old / folder)
@@ -100,7 +102,7 @@ def test_only_the_pages_that_differ_between_two_trees_are_found(tmp_path: Path) 
     (old / "templates/tools.html").write_text("{{ 1 / 0 }}")
     (old / "templates/assign.html").write_text('<script src="{{ files }}/throws.js"></script>')
     (old / "static/throws.js").write_text("throw new Error('on purpose');")
-    views = views_named(["outage", "manual-live-room", "tools", "assign", "live-raft", "class-lead"])
+    views = views_named(["outage", "manual-live-room", "tools", "assign", *unchanged])
     found = worth_a_look(asyncio.run(compare(old, ROOT, views, tmp_path)))
     assert {row.name: row.pairs["phone"].outcome.rpartition("% ")[2] for row in found} == {
         "outage": "differs",

@@ -41,7 +41,6 @@ def test_every_file_of_a_page_is_there_and_a_browser_takes_it(address: str) -> N
         assert answer.headers["content-type"].startswith(types[file[-3:]])
 
 
-@pytest.mark.slow
 def test_a_second_server_does_not_take_the_port(address: str) -> None:
     """SO_REUSEADDR would give it to both."""
     port = {"QUORUMSCOPE_PORT": address.rpartition(":")[2]}
@@ -57,7 +56,6 @@ def test_a_monitor_is_told_how_a_zookeeper_server_does(address: str) -> None:
         assert b"zk_server_state" in asking.makefile("rb").read()
 
 
-@pytest.mark.slow
 def test_what_has_no_end_is_ended_by_the_clock() -> None:
     """Nothing bounds the processor's time there."""
     work = "a.WorkerProcess(seconds=1).compute(a.pack(sum, (range(10**18),)))"
@@ -67,7 +65,6 @@ def test_what_has_no_end_is_ended_by_the_clock() -> None:
     )
 
 
-@pytest.mark.slow
 def test_a_reader_who_has_seen_enough_is_no_traceback() -> None:
     command = [sys.executable, "-m", "app", "simulate", "60-figure-8", "--json"]
     with subprocess.Popen(command, cwd=ROOT, env=THERE, stdout=PIPE, stderr=PIPE) as running:
@@ -77,7 +74,6 @@ def test_a_reader_who_has_seen_enough_is_no_traceback() -> None:
         assert running.stderr.read() == b""
 
 
-@pytest.mark.slow
 def test_several_workers_are_refused_in_a_sentence() -> None:
     refused = run("-m", "app", "serve", "--workers", "2").stderr
     assert refused.startswith(b"On Windows no two processes share a port")

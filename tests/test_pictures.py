@@ -206,9 +206,8 @@ def test_a_gif_moves(run: quorumscope.Run) -> None:
     assert film.n_frames > 5
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
-    "words", [{}, {"say": {"en": "The leader is gone, and all of the others wait.", "zh": "好"}}]
+    "words", sampled([{}, {"say": {"en": "The leader is gone, and all of the others wait.", "zh": "好"}}], 1)
 )
 def test_a_gif_rests_on_each_sentence_until_it_has_been_read(words: dict[str, Any]) -> None:
     crash = quorumscope.run(

@@ -165,8 +165,7 @@ REQUESTS = {
 }
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("service", sampled(list(REQUESTS), ["raft", "3pc", "paxos"]))
+@pytest.mark.parametrize("service", sampled(list(REQUESTS), ["raft"]))
 def test_pills_cover_nothing_when_they_have_just_left_and_in_a_partition(service):
     recording = scenario_of(service, (700, REQUESTS[service]), (50, "partition n1 n2 | n3 n4 n5"), (700, []))
     sent = sorted(

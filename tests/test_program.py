@@ -107,7 +107,7 @@ def it_stops_at_once_though_somebody_watches(
     assert running.stderr.read() == ""
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_links_begin_with_the_address_that_people_know() -> None:
     """As in a container: it listens everywhere, and ports are published by others."""
     everywhere = {"QUORUMSCOPE_HOST": "0.0.0.0", "QUORUMSCOPE_ZOOKEEPER_HOST": "0.0.0.0"}
@@ -156,7 +156,7 @@ def connections(address: str, count: int, over: ExitStack) -> list[socket.socket
     return [over.enter_context(socket.create_connection((host, int(port)), PATIENCE)) for _ in range(count)]
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_connections_beyond_what_the_system_allows_are_one_line_in_the_log() -> None:
     with program(limits=(300, 300)) as running:
         address = printed(running)[0].split()[-1]

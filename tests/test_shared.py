@@ -184,7 +184,7 @@ def test_behind_nginx_a_room_is_asked_for_at_one_server(two: list[Served], tmp_p
         assert len(used) == 2, "and rooms are spread"
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 @needs_nginx
 def test_behind_nginx_a_server_that_stands_still_keeps_nobody_waiting(tmp_path: Path) -> None:
     """It takes connections, and says nothing."""
@@ -209,7 +209,7 @@ class Slow(BaseHTTPRequestHandler):
         self.end_headers()
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 @needs_nginx
 def test_behind_nginx_busy_servers_are_waited_for(tmp_path: Path) -> None:
     """None is left out where all are slow, as when a whole school comes at once."""
@@ -218,12 +218,13 @@ def test_behind_nginx_busy_servers_are_waited_for(tmp_path: Path) -> None:
         place = f"127.0.0.1:{slow.server_port}"
         with nginx(tmp_path, [place, place]) as address:
             patiently(lambda: httpx.get(f"{address}/api/rooms/a", timeout=PATIENCE))
-            for path in ("/api/rooms/a", "/api/rooms/b", "/static/x.js"):
-                assert httpx.get(address + path, timeout=PATIENCE).status_code == 200
+            with ThreadPoolExecutor() as pool:
+                urls = (address + path for path in ("/api/rooms/a", "/api/rooms/b", "/static/x.js"))
+                assert set(pool.map(lambda url: httpx.get(url, timeout=PATIENCE).status_code, urls)) == {200}
         slow.shutdown()
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 @needs_nginx
 def test_behind_nginx_a_page_waits_for_the_first_server(tmp_path: Path) -> None:
     """As after a reboot."""
@@ -309,7 +310,7 @@ class Steady(threading.Thread):
         wait_until(lambda: len(self.acknowledged) >= wanted)
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_all_servers_are_replaced_while_somebody_works(postgresql: Postgresql) -> None:
     chosen: dict[str, Any] = {"database": postgresql.new_database(), "lease_seconds": 60, "live": False}
     with ExitStack() as first, ExitStack() as second, ExitStack() as third, ExitStack() as fourth:
@@ -334,7 +335,7 @@ def told(server: Process | Served, room: str) -> list[str]:
     return [text for _, _, text in answer.json()["commands"]]
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_a_server_that_stands_still_or_is_killed_loses_its_rooms_and_nothing_else(
     postgresql: Postgresql, tmp_path: Path
 ) -> None:
@@ -381,7 +382,7 @@ def test_a_server_that_stands_still_or_is_killed_loses_its_rooms_and_nothing_els
             assert [text for text in live if not text.startswith("load ")] == []
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_zookeepers_ports_are_opened_when_the_server_before_has_left_them(postgresql: Postgresql) -> None:
     port = five_free_ports()
     chosen = {"live": True, "zookeeper": True, "zookeeper_port": port}
@@ -410,7 +411,7 @@ def cabled(database: str) -> Iterator[tuple[str, Cable, asyncio.AbstractEventLoo
         loop.close()
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_when_the_database_goes_away_whoever_asks_for_what_is_elsewhere_comes_again(
     postgresql: Postgresql, capfd: pytest.CaptureFixture[str]
 ) -> None:
@@ -442,7 +443,7 @@ def test_when_the_database_goes_away_whoever_asks_for_what_is_elsewhere_comes_ag
     assert "Traceback" not in capfd.readouterr().err
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_a_server_cut_off_from_the_database_lets_its_rooms_go(
     postgresql: Postgresql, capfd: pytest.CaptureFixture[str]
 ) -> None:

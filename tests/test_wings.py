@@ -8,6 +8,7 @@ import pytest
 
 from app.server import wings
 from tests.serving import serving
+from tests.sweeping import sampled
 
 pytestmark = pytest.mark.ci
 
@@ -48,8 +49,7 @@ assert all_routers(in_browser=False) and quorumscope.run("60-figure-8").ok
 """
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("gone", [["app.teach", "app.operate.logs"], ["app.operate"]])
+@pytest.mark.parametrize("gone", sampled([["app.teach", "app.operate.logs"], ["app.operate"]], 1))
 def test_the_wings_that_can_be_deleted_are_imported_by_nothing_else(gone):
     subprocess.run([sys.executable, "-c", WITHOUT, *gone], cwd=ROOT, check=True)
 

@@ -35,7 +35,7 @@ def test_the_worker_that_runs_a_room_gets_the_connection_itself(postgresql: Post
         patiently(lambda: here.http.get("/healthz").raise_for_status())
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_a_server_that_ends_writes_nothing_into_a_socket_that_it_relays(postgresql: Postgresql) -> None:
     """uvicorn would answer the handshake, which it takes to be still open, with a 500."""
     chosen = {"database": postgresql.new_database(), "lease_seconds": 60, "live": False}
@@ -47,7 +47,7 @@ def test_a_server_that_ends_writes_nothing_into_a_socket_that_it_relays(postgres
         assert closed.value.sent is None, "the client saw no invalid frame"
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_workers_serve_from_the_start_and_end_when_they_are_told_to(
     postgresql: Postgresql, tmp_path: Path
 ) -> None:

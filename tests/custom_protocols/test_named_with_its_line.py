@@ -126,6 +126,7 @@ def test_where_nothing_happens_nobody_says_that_all_was_tried(
     assert "nothing to explore" in capsys.readouterr().err
 
 
+@pytest.mark.ci
 def test_a_handler_that_never_ends_is_ended(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:

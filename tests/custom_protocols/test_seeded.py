@@ -47,14 +47,14 @@ def test_a_seeded_bug_is_found_and_is_gone_without_it(name: str, bug: str) -> No
     assert run_scenario(config).failed
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("name", ["chain", "viewstamped"])
-def test_a_correct_protocol_is_not_accused(name: str) -> None:
-    *_, last = hunt(name, source=source(name), runs=40)
-    assert (last.found, last.runs) == ("", 40)
+@pytest.mark.ci
+@pytest.mark.parametrize(("name", "runs"), sampled([("chain", 2), ("chain", 40), ("viewstamped", 40)], 1))
+def test_a_correct_protocol_is_not_accused(name: str, runs: int) -> None:
+    *_, last = hunt(name, source=source(name), runs=runs)
+    assert (last.found, last.runs) == ("", runs)
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 @pytest.mark.parametrize("nodes", [3, 5])
 def test_histories_are_tried_on_clusters_of_any_usual_size(nodes: int) -> None:
     add_own("viewstamped", source("viewstamped"))

@@ -462,8 +462,8 @@ def test_the_laws_hold_under_random_faults_and_all_replicas_recover(seed: int) -
     assert not any(chaos.sim.cluster.broken.values())
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("mutant", PROTOCOL.mutants)
+@pytest.mark.ci
+@pytest.mark.parametrize("mutant", sampled(PROTOCOL.mutants, 1))
 def test_a_hunt_finds_the_known_bug(mutant: str, monkeypatch: pytest.MonkeyPatch) -> None:
     if mutant in ("kafka-cuts-once", "kafka-fetches-unfenced"):  # the other trials would only take time
         monkeypatch.setitem(PROTOCOLS, "kafka", replace(PROTOCOL, trials=(QUICK_ELECTIONS,)))

@@ -81,15 +81,15 @@ def test_one_kind_of_fault_alone(kind: str) -> None:
     suffer_and_recover(f"only {kind}", (kind,))
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 @given(st.integers(0, 2**40), st.sets(st.sampled_from(KINDS), min_size=1))
 @examples(3)
 def test_any_faults(seed: int, kinds: set[str]) -> None:
     suffer_and_recover(seed, tuple(sorted(kinds)))
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("mutant", ["zab-takes-packets-as-they-come", "zab-epoch-not-raised"])
+@pytest.mark.ci
+@pytest.mark.parametrize("mutant", sampled(["zab-takes-packets-as-they-come", "zab-epoch-not-raised"], 1))
 def test_random_faults_find_bugs(mutant: str) -> None:
     config: dict[str, Any] = {"mutants": {"zab": mutant}, "nodes": 5, "options": {}}
     assert_found(MUTANTS[mutant][1], mutant, lambda rng: ZabChaos(zab_config(rng, **config), rng))

@@ -32,7 +32,7 @@ def lengths(file: Path) -> dict[str, int]:
         return {node["path"]: len(node["text"]) for node in found["znodes"] if node["path"] in LENGTHS}
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_what_the_commands_hold_comes_back(file: Path, caplog: pytest.LogCaptureFixture) -> None:
     assert lengths(file) == LENGTHS
     told = "A keyframe of branch b1 of room live lacks data"
@@ -41,7 +41,7 @@ def test_what_the_commands_hold_comes_back(file: Path, caplog: pytest.LogCapture
     assert caplog.text.count(told) == 1, "it was written down anew"
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_what_is_in_no_command_is_gone_and_the_rest_stays(file: Path) -> None:
     with closing(sqlite3.connect(file)) as db:
         ((beginning,),) = db.execute("SELECT min(seq) FROM keyframes").fetchall()

@@ -16,6 +16,7 @@ from tests.rooms.people import TOKEN, Person, make_room
 from tests.rooms.test_demos import RealClient
 from tests.rooms.test_live_opening import holds
 from tests.rooms.test_persistence import Server
+from tests.sweeping import sampled
 
 pytestmark = [pytest.mark.anyio, pytest.mark.ci]
 ROUTINE = 1_000
@@ -296,15 +297,12 @@ def day_of_visitors(room: Room, minutes: int) -> int:
     return longest
 
 
-async def test_some_minutes_of_visitors(room):
-    assert day_of_visitors(room, 4) < 2_000 + ROUTINE + 1_500
-    assert len(line_of(room).journal) == 2
-
-
-@pytest.mark.slow
-async def test_a_day_of_visitors(room, monkeypatch):
-    monkeypatch.setattr(renewal, "ROUTINE_EVENTS", 10_000)
-    assert day_of_visitors(room, 24 * 60) < 14_000
+@pytest.mark.parametrize(
+    ("minutes", "routine", "most"), sampled([(4, ROUTINE, ROUTINE + 3_500), (24 * 60, 10_000, 14_000)], 1)
+)
+async def test_visitors_do_not_fill_the_history(room, monkeypatch, minutes, routine, most):
+    monkeypatch.setattr(renewal, "ROUTINE_EVENTS", routine)
+    assert day_of_visitors(room, minutes) < most
     assert (len(line_of(room).journal), line_of(room).oldest_event, len(room.tree)) == (2, 1, 1)
 
 
@@ -321,7 +319,7 @@ def last_transfer(room: Room) -> list[str]:
     return [rule for event in excerpt.events for rule, _ in event.why if rule in ("begin", "commit")]
 
 
-@pytest.mark.parametrize("rounds", [3, pytest.param(150, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("rounds", sampled([3, 150], 1))
 async def test_a_transfer_outlasts_a_drivers_lock_queue_and_a_restart(tmp_path, monkeypatch, rounds):
     if rounds < 100:
         monkeypatch.setattr(persistence, "EVENTS", 500)

@@ -87,6 +87,7 @@ def test_copies_do_not_keep_the_drivers_old_branches():
 @pytest.mark.parametrize(
     ("limit", "code"), [({"rooms_per_minute": 3}, "too-many-new-rooms"), ({"max_rooms": 5}, "too-many-rooms")]
 )
+@pytest.mark.usefixtures("no_refill")
 def test_students_at_the_same_address_leave_the_teacher_a_class(limit, code):
     with serving(**limit) as served, ExitStack() as students:
         for _ in range(3):

@@ -1,6 +1,5 @@
 """All rooms together: their number, their end, and the pump."""
 
-import asyncio
 import gc
 import sys
 import time
@@ -13,6 +12,7 @@ from app.settings import Settings
 from app.sim.config import ClusterConfig
 from app.sim.errors import Refused
 from tests.rooms.people import join
+from tests.simulated.server import serving
 from tests.zookeeper.opened import until
 
 pytestmark = pytest.mark.anyio
@@ -36,43 +36,41 @@ def test_rooms_have_names_and_tokens_of_their_own() -> None:
         hub.get("nowhere")
 
 
-async def test_the_pump_lets_time_go_by_where_somebody_watches() -> None:
-    hub = hub_with(ticks_per_second=50)
-    watched, other = hub.rooms[open_room(hub)], hub.rooms[open_room(hub)]
-    person = join(watched)
-    begun, frozen = time.monotonic(), gc.get_freeze_count()
+def test_the_pump_lets_time_go_by_where_somebody_watches() -> None:
+    with serving(live=False, ticks_per_second=50) as served:
+        hub = served.hub
+        watched, other = (hub.rooms[served.inside(lambda: open_room(hub))] for _ in range(2))
+        person = served.inside(lambda: join(watched))
+        served.advance(0.5)
+        assert 9_000 <= watched.tree.current.timeline.time <= 10_500, "10 ms take half a second at 1/50"
+        assert 2 <= len(person.of("events")) <= 27
+        assert (other.tree.current.timeline.time, hub.healthy) == (0, True)
+    assert not hub.healthy
+
+
+async def test_the_pump_tunes_the_interpreter() -> None:
+    hub, frozen = hub_with(), gc.get_freeze_count()
     hub.start()
     try:
         assert gc.get_freeze_count() > frozen, "what start-up made is not looked at again"
         assert sys.getswitchinterval() < 0.001, "threads that compute let the rooms go on"
-        await until(lambda: watched.tree.current.timeline.time >= 10_000)
-        await until(lambda: hub.healthy and len(person.of("events")) >= 2)
-        took = time.monotonic() - begun
     finally:
         await hub.stop()
-    assert took > 0.45, "10 ms take half a second at 1/50"
-    assert 2 <= len(person.of("events")) <= took * 50 + 2
-    assert other.tree.current.timeline.time == 0
-    assert not hub.healthy
 
 
-async def test_the_pump_rests_until_somebody_comes(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_pump_rests_until_somebody_comes() -> None:
     """An idle server costs next to nothing, and who comes does not wait for the end of the rest."""
-    hub = hub_with(ticks_per_second=50)
-    live = hub.rooms[open_room(hub, "live")]
-    begun = time.monotonic()
-    hub.start()
-    try:
-        await until(lambda: hub.metrics.ticks >= 3 and hub.healthy)
-        assert time.monotonic() - begun > REST, "only now and then it looks what is to be kept or closed"
-        monkeypatch.setattr("app.rooms.hub.REST", 3600)
-        await asyncio.sleep(1.5 * REST)  # the event loop ends the shorter rest before this one
+    with serving(live=False, ticks_per_second=50) as served:
+        hub = served.hub
+        live = hub.rooms[served.inside(lambda: open_room(hub, "live"))]
+        served.advance(4.6 * REST)
         ticks = hub.metrics.ticks
-        join(live)
-        await until(lambda: hub.metrics.ticks > ticks)
-        assert live.tree.current.timeline.time < 10_000, "the rest was no time of the room's"
-    finally:
-        await hub.stop()
+        assert 3 <= ticks <= 6, "only now and then it looks what is to be kept or closed"
+        assert hub.healthy
+        served.inside(lambda: join(live))
+        served.advance(0.05)
+        assert hub.metrics.ticks > ticks
+        assert live.tree.current.timeline.time < 2_000, "the rest was no time of the room's"
 
 
 async def test_a_room_that_nobody_uses_ends_and_a_permanent_one_does_not() -> None:

@@ -6,6 +6,7 @@ import gc
 from app.rooms.hub import Hub
 from app.settings import Settings
 from app.storage.database import Unavailable
+from tests.simulated.server import SimulatedLoop
 
 
 def test_a_refusal_that_nobody_waits_for_any_more_is_not_logged(caplog):
@@ -26,6 +27,6 @@ def test_a_refusal_that_nobody_waits_for_any_more_is_not_logged(caplog):
         await asyncio.sleep(0.01)
         assert not hub._waking
 
-    asyncio.run(leave_before_the_answer())
+    asyncio.run(leave_before_the_answer(), loop_factory=SimulatedLoop)
     gc.collect()
     assert not caplog.records

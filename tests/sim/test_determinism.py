@@ -106,6 +106,7 @@ def test_event_by_event() -> None:
     assert digest(stepped.events(1, whole.head)) == whole.hash()
 
 
+@pytest.mark.ci
 def test_another_process_with_another_hash_seed() -> None:
     code = "from tests.sim.test_determinism import WHOLE; print(WHOLE)"
     env = {**os.environ, "PYTHONHASHSEED": "4242"}

@@ -25,7 +25,7 @@ def test_elections_take_as_long_as_published(low: int, high: int) -> None:
     assert curve(took) == list(CURVES[timeout])
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_more_spread_means_fewer_split_votes() -> None:
     """Chapter 9: "the top graph shows that a small amount of randomization in the election timeout is
     enough to avoid split votes": hardly any spread costs a second round.

@@ -73,7 +73,7 @@ def test_after_clients_messages_and_disks_were_changed() -> None:
     assert go_on(again) == go_on(sim)
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_in_another_process_under_another_hash_seed(tmp_path: Path) -> None:
     sim = half_way(LIVE)
     (tmp_path / "keyframe").write_bytes(freeze(sim))

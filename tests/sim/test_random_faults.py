@@ -32,15 +32,15 @@ def test_one_kind_of_fault_alone(kind: str) -> None:
     suffer_and_recover(f"only {kind}", (kind,))
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 @given(st.integers(0, 2**40), st.sets(st.sampled_from(KINDS), min_size=1))
 @examples(3)
 def test_any_faults(seed: int, kinds: set[str]) -> None:
     suffer_and_recover(seed, tuple(sorted(kinds)))
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("on", SWITCHES)
+@pytest.mark.ci
+@pytest.mark.parametrize("on", sampled(SWITCHES, 3))
 def test_each_switch_under_all_faults(on: str) -> None:
     for value in (True, False):
         options = dict.fromkeys(SWITCHES, not value) | {on: value}

@@ -242,12 +242,12 @@ def unfilled(text: str, told_with: list[dict[str, Any]]) -> set[str]:
     return {name for data in told_with for name in names - data.keys()}
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_every_rule_is_applied_in_some_run(told: Told) -> None:
     assert [rule for rule in OWN_RULES if rule not in told.rules] == []
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 @pytest.mark.parametrize("lang", ["en", "zh"])
 def test_a_rules_sentence_is_filled_by_what_it_is_told_with(lang: str, told: Told) -> None:
     """By the data that runs really carry."""
@@ -266,7 +266,7 @@ def filled(key: str, lang: str, data: dict[str, Any]) -> str:
     return sentence(key, {name: word(value, lang, name) for name, value in data.items()}, lang)
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 @pytest.mark.parametrize("lang", ["en", "zh"])
 def test_what_explains_a_step_fits_two_lines_of_a_projector(lang: str, told: Told) -> None:
     """As it mostly is: filled with what runs told it with."""
@@ -282,7 +282,7 @@ def test_what_explains_a_step_fits_two_lines_of_a_projector(lang: str, told: Tol
 NEVER_BROKEN = {"leader-append-only", "log-matching", "zab-global-primary-order"}
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_a_broken_laws_sentence_is_filled(told: Told) -> None:
     seen: dict[str, list[dict[str, Any]]] = {law.id: [] for law in LAWS}
     for law, how in told.violations:
@@ -295,7 +295,7 @@ def test_a_broken_laws_sentence_is_filled(told: Told) -> None:
         assert {law: names for law, names in holes.items() if names} == {}
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 @pytest.mark.parametrize("lang", ["en", "zh"])
 def test_no_line_of_a_trace_has_a_hole(lang: str, told: Told) -> None:
     assert len(told.lines[lang]) >= FIRST

@@ -46,7 +46,7 @@ def test_with_quorums_one_kind_of_fault_alone(kind: str) -> None:
     suffer_and_recover(f"only {kind}", (kind,), {"termination": "quorum"})
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 @given(st.integers(0, 2**40), st.sets(st.sampled_from(KINDS), min_size=1))
 @examples(3)
 def test_with_quorums_any_faults(seed: int, kinds: set[str]) -> None:

@@ -45,7 +45,7 @@ def test_one_kind_of_fault_alone(kind: str) -> None:
         suffer_and_recover(f"only {kind}", (kind,), {"presume": presume, "cooperative": True})
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 @given(st.integers(0, 2**40), st.sets(st.sampled_from(KINDS), min_size=1), st.sampled_from(MODES))
 @examples(3)
 def test_any_faults(seed: int, kinds: set[str], mode: dict[str, Any]) -> None:

@@ -81,7 +81,14 @@ def test_the_manual_has_its_pictures_and_its_former_addresses(tmp_path: Path) ->
 HOME = "https://example.org/quorum"
 
 
-@pytest.mark.slow
+@pytest.fixture
+def without_scripts(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Joining them takes longer than writing all pages, and no option changes them."""
+    monkeypatch.setattr("app.site.folder._write_scripts", lambda *_: None)
+
+
+@pytest.mark.ci
+@pytest.mark.usefixtures("without_scripts")
 def test_a_site_that_knows_its_address_tells_others_what_it_is(tmp_path: Path) -> None:
     """Search engines find each page in both languages, and a pasted address unfolds without a server."""
     own = tmp_path / "own" / "mine"
@@ -125,6 +132,7 @@ def test_a_site_that_knows_its_address_tells_others_what_it_is(tmp_path: Path) -
 
 
 @pytest.mark.ci
+@pytest.mark.usefixtures("without_scripts")
 def test_a_site_with_one_lesson_has_every_page_that_it_links_to(tmp_path: Path) -> None:
     app = application(SiteOptions(only=["raft-election"]))
 

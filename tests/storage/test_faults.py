@@ -1,6 +1,7 @@
 """Failures at every statement, as SQLite tests its I/O errors: the first fails, then the second, and so on.
 After a restart, everything that was acknowledged is there, and nothing is stored past a gap."""
 
+import shutil
 import sqlite3
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -15,9 +16,10 @@ import asyncpg
 import pytest
 import segno
 
-from app.settings import Settings
+from app.storage.file import connect
 from app.storage.postgresql import Postgresql
 from app.storage.sqlite import Connection, Sqlite, Statements
+from tests.postgresql import Postgresql as Running
 from tests.serving import Served, serving, wait_until
 from tests.storage.life import Life
 from tests.sweeping import sampled
@@ -35,6 +37,14 @@ KINDS = (
     "unheard",
 )
 """`unheard`: the statement is carried out, and its answer is lost. SQLite has no such failure."""
+EMPTY = """DO $$ DECLARE it text; BEGIN
+    PERFORM pg_terminate_backend(pid, 60000) FROM pg_stat_activity
+        WHERE datname = current_database() AND pid <> pg_backend_pid();
+    SET LOCAL session_replication_role = replica;
+    FOR it IN SELECT tablename FROM pg_tables WHERE schemaname = 'quorumscope' AND tablename <> 'version' LOOP
+        EXECUTE format('DELETE FROM quorumscope.%I', it);
+    END LOOP;
+END $$"""
 
 
 @dataclass
@@ -89,11 +99,18 @@ class Fault:
         return run
 
 
+def _open_without_syncing(database: Sqlite) -> sqlite3.Connection:
+    """The power never fails here."""
+    opened = connect(database._path)
+    opened.execute("PRAGMA synchronous = OFF")
+    return opened
+
+
 @pytest.fixture(autouse=True)
 def _without_waiting(monkeypatch: pytest.MonkeyPatch, computing_here: None) -> None:
-    monkeypatch.setattr(Settings, "prepares", False)
-    monkeypatch.setattr(Sqlite, "again", 0.05)
-    monkeypatch.setattr(Postgresql, "again", 0.05)
+    monkeypatch.setattr(Sqlite, "_open_file", _open_without_syncing)
+    monkeypatch.setattr(Sqlite, "again", 0.02)
+    monkeypatch.setattr(Postgresql, "again", 0.02)
     monkeypatch.setattr(Postgresql, "wait_seconds", 0.1)
     monkeypatch.setattr("app.storage.leases.DOUBT", 0.1)
     # The search for the best mask of a QR code takes a fifth of a test's time.
@@ -106,10 +123,27 @@ def server(where: str) -> Iterator[Served]:
         yield served
 
 
+@pytest.fixture(scope="module")
+def remote(postgresql: Running) -> str:
+    """All tests use one database, because making one takes as long as a life."""
+    where = postgresql.new_database()
+    with server(where):
+        return where
+
+
+@pytest.fixture(scope="module")
+def migrated(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    file = tmp_path_factory.mktemp("migrated") / "q.db"
+    connect(str(file)).close()
+    return file
+
+
 def an_empty(database: str, request: pytest.FixtureRequest) -> str:
+    fixture = request.getfixturevalue
     if database == "postgresql":
-        return request.getfixturevalue("postgresql").new_database()
-    return str(request.getfixturevalue("tmp_path") / "q.db")
+        fixture("postgresql").execute(fixture("remote"), EMPTY)
+        return fixture("remote")
+    return str(shutil.copy(fixture("migrated"), fixture("tmp_path")))
 
 
 def live_with(fault: Fault, where: str, heals: bool) -> Life:

@@ -10,7 +10,6 @@ import pytest
 from kazoo.client import KazooClient
 from kazoo.exceptions import ConnectionLoss
 
-from app.settings import Settings
 from app.storage.postgresql import Postgresql
 from app.storage.sqlite import Sqlite
 from tests.postgresql import BY_PASSWORD
@@ -27,7 +26,6 @@ OPTIONS: dict[str, Any] = {"live": False, "metrics": True, "rooms_per_minute": 1
 def _quick_and_without_tracebacks(
     monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> Iterator[None]:
-    monkeypatch.setattr(Settings, "prepares", False)
     monkeypatch.setattr(Sqlite, "again", 0.05)
     monkeypatch.setattr(Postgresql, "wait_seconds", 0.1)
     monkeypatch.setattr("app.storage.postgresql.PATIENCE", 0.5)

@@ -1,6 +1,5 @@
 """What is SQLite's own: a disk that refuses, deleted rows, unusable files. `test_storage` has the rest."""
 
-import asyncio
 import os
 import random
 import signal
@@ -20,6 +19,7 @@ from app.storage.file import OURS, CannotKeep, connect, migrations
 from app.storage.sqlite import Sqlite
 from app.teach.classes.plan import read_plan
 from app.teach.classes.plans import Plans
+from tests.zookeeper.opened import until
 
 pytestmark = pytest.mark.anyio
 PUT = "INSERT INTO secrets (name, value) VALUES (?, ?)"
@@ -57,8 +57,9 @@ async def test_closing_after_a_full_disk(
     async with opened(tmp_path / "q.db") as db:
         ((pages,),) = await db.read("PRAGMA page_count")
         await db.read(f"PRAGMA max_page_count = {pages}")
-        for name in "abc":
-            assert not await db.wait_until_settled(db.write(PUT, name, "x" * 50_000))
+        db.again = 3600  # so only closing tries again
+        for number in [db.write(PUT, name, "x" * 50_000) for name in "abc"]:
+            assert not await db.wait_until_settled(number)
         if room_again:
             await db._db.execute("PRAGMA max_page_count = 100000")
     assert ("is closed without the last 3 writes" in caplog.text) is not room_again
@@ -79,10 +80,7 @@ async def test_on_a_full_disk_it_goes_on_and_nothing_is_lost_when_there_is_room_
         assert not await db.wait_until_settled(db.write(PUT, "c", "3"))
         assert caplog.text.count("the disk is full") == 1, "said once"
         await db._db.execute("PRAGMA max_page_count = 100000")
-        for _ in range(500):
-            if not db.trouble:
-                break
-            await asyncio.sleep(0.01)
+        await until(lambda: not db.trouble)
         assert await db.wait_until_settled(db.write(PUT, "d", "4"))
         assert await db.read("SELECT name FROM secrets ORDER BY name") == [("a",), ("b",), ("c",), ("d",)]
 
@@ -164,11 +162,7 @@ async def test_what_is_in_the_way_of_deleting_is_waited_for(
         assert await db.wait_until_settled(db.write("DELETE FROM secrets")), "nobody has to wait for a reader"
         assert left(tmp_path, b"what Ada wrote")
         await reader.close()
-        for _ in range(500):
-            if not left(tmp_path, b"what Ada wrote"):
-                break
-            await asyncio.sleep(0.01)
-        assert not left(tmp_path, b"what Ada wrote")
+        await until(lambda: not left(tmp_path, b"what Ada wrote"))
 
 
 # -- killed --------------------------------------------------------------------------------------------------

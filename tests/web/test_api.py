@@ -232,6 +232,7 @@ def test_a_body_that_is_no_json_or_too_large(served: Served) -> None:
     assert (unannounced.status_code, unannounced.json()["code"]) == (413, "too-large")
 
 
+@pytest.mark.usefixtures("no_refill")
 def test_bounds_on_rooms_nodes_and_haste() -> None:
     with serving(max_rooms=3, max_nodes=6, rooms_per_minute=5) as served:
         assert codes(served, {"config": {"nodes": 7}}) == (422, "too-many-nodes")
@@ -269,6 +270,7 @@ def test_a_command_without_the_token(served: Served, authorization: str) -> None
     assert answer.headers["www-authenticate"] == "Bearer"
 
 
+@pytest.mark.usefixtures("no_refill")
 def test_the_bound_on_commands_by_http() -> None:
     with serving(message_rate=1, message_burst=2) as served:
         for expected in (200, 422, 429):

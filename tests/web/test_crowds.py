@@ -11,7 +11,7 @@ from app.rendering import file_versions, scripts
 from app.server.stopwatch import Stopwatch
 from app.sim.timeline import Timeline
 from app.storage.file import MEMORY
-from app.storage.sqlite import Connection, Sqlite
+from app.storage.sqlite import Sqlite
 from tests.serving import Served
 
 
@@ -57,7 +57,8 @@ def test_rooms_at_one_step_share_a_replay_and_nothing_else(served: Served, monke
 async def test_a_transaction_waits_for_the_storage_thread_three_times(monkeypatch):
     db = Sqlite(MEMORY)
     await db.open()
-    calls = calls_of(monkeypatch, Connection, "_execute")
+    calls, execute = [], db._db._execute
+    monkeypatch.setattr(db._db, "_execute", lambda *work: calls.append(work) or execute(*work))
     for n in range(20):
         db.write("INSERT INTO secrets VALUES (?, '')", str(n))
         db.write("INSERT INTO plan VALUES (?, '{}', 0)", str(n))

@@ -1,5 +1,6 @@
 """Frames in other people's pages: who may show them, and what is in them."""
 
+import asyncio
 import re
 from html import unescape
 from io import BytesIO
@@ -8,6 +9,7 @@ import pytest
 from PIL import Image
 from starlette.routing import Route
 
+from app.rendering.first_picture import FirstPictures
 from app.rendering.headers import frame_headers
 from app.rendering.scripts import modules_of
 from app.server.application import all_routers
@@ -26,7 +28,9 @@ def every_page() -> list[str]:
 
 
 @pytest.mark.ci
-def test_only_what_is_made_for_it_may_be_framed(served: Served, computing_here: None) -> None:
+def test_only_what_is_made_for_it_may_be_framed(served: Served, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(served.state, "pictures", FirstPictures(lambda *_: asyncio.sleep(0, "")))
+
     def policy(path: str) -> str:
         return served.http.get(path, headers=HTML).headers["content-security-policy"]
 
@@ -89,7 +93,7 @@ def test_a_frame_has_a_picture_before_any_script_comes(served: Served) -> None:
         assert "<svg" not in shown(nothing)
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_an_address_that_is_pasted_elsewhere_unfolds(served: Served) -> None:
     """Its title, sentence and picture are in the page, and its player is a link away."""
     pages = {

@@ -93,6 +93,7 @@ def test_its_challenge_may_be_tried_on_a_device_of_ones_own() -> None:
     assert judge(None, "own", "try", line.journal, line.head, text).reached
 
 
+@pytest.mark.usefixtures("no_refill")
 def test_a_server_takes_so_many() -> None:
     with serving(live=False, max_lessons=1, rooms_per_minute=1) as served:
         served.database.write("INSERT INTO lesson VALUES ('a', '', 9e12, 0)")

@@ -11,6 +11,7 @@ import pytest
 
 from app.resources import STATIC, TEMPLATES
 from tests.serving import PATIENCE, Member, Served, serving
+from tests.sweeping import sampled
 from tests.web.proxy import PREFIX, proxied
 
 HTML = {"Accept": "text/html"}
@@ -29,7 +30,7 @@ def one_of_each_kind(links: list[str]) -> list[str]:
 
 
 @pytest.mark.ci
-@pytest.mark.parametrize("choose", [one_of_each_kind, pytest.param(list, marks=pytest.mark.slow, id="all")])
+@pytest.mark.parametrize("choose", sampled([one_of_each_kind, list], 1))
 def test_pages_files_and_api_are_below_it(
     behind: tuple[Served, str], choose: Callable[[list[str]], list[str]]
 ) -> None:

@@ -55,6 +55,7 @@ def test_whoever_only_watches_changes_nothing(served: Served, type: str, fields:
     assert (branch.playing, branch.speed) == (True, 0.02)
 
 
+@pytest.mark.usefixtures("no_refill")
 def test_wrong_tokens_are_slowed_down_and_who_drives_already_is_not_locked_out() -> None:
     with serving() as served:
         mine, other = served.make(), served.make()

@@ -21,7 +21,7 @@ from app.server import socket as web_socket
 from app.server.compression import _deflate, _deflate_message
 from app.server.socket import LONG, SHARE, rest_after
 from app.sim.wellformed import MOST_PARTS
-from tests.serving import LIVE_TOKEN, PATIENCE, Member, Served, serving
+from tests.serving import LIVE_TOKEN, PATIENCE, Member, Served, serving, wait_until
 
 
 def test_welcome_holds_everything_to_begin_with(served: Served) -> None:
@@ -384,6 +384,7 @@ def test_a_message_beyond_all_measure_is_not_even_read(served: Served) -> None:
         assert closed.value.rcvd.code == 1009
 
 
+@pytest.mark.usefixtures("no_refill")
 def test_too_many_messages_are_refused_and_a_flood_ends_the_connection() -> None:
     with serving(message_rate=1, message_burst=5) as served, served.enter("live") as member:
         member.hear("welcome")
@@ -454,6 +455,7 @@ def test_a_stalled_viewer_delays_nobody_and_is_right_after_one_snapshot() -> Non
                 driver.ask("command", text=f"load {client} 1ms")
             driver.ask("transport", speed=1)
             stalled = _by_hand(served, made["id"], "Host: 127.0.0.1")
+            _shrink_send_buffer(served, stalled)
             room = served.hub.rooms[made["id"]]
             deadline = time.monotonic() + PATIENCE
             while not any(viewer.is_behind for viewer in room.audience.viewers.values()):
@@ -478,6 +480,18 @@ def test_a_stalled_viewer_delays_nobody_and_is_right_after_one_snapshot() -> Non
             assert kinds.count("snapshot") == 1
             line = room.tree.current.timeline
             assert last["view"] == served.inside(line.view)
+
+
+def _shrink_send_buffer(served: Served, client: socket.socket) -> None:
+    """Or the system would take megabytes before the server notices anything."""
+
+    def ends() -> list[Any]:
+        peer = client.getsockname()
+        return [it.transport for it in served.sockets if it.transport.get_extra_info("peername") == peer]
+
+    wait_until(lambda: served.inside(ends))
+    (end,) = served.inside(ends)
+    end.get_extra_info("socket").setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, 32_768)
 
 
 def _by_hand(served: Served, room: str, *headers: str) -> socket.socket:

@@ -9,8 +9,9 @@ import pytest
 
 from app.__main__ import main
 from app.rooms.hub import Hub
+from app.server.starting import Start
 from app.storage.database import Database
-from tests.serving import Served, serving
+from tests.serving import Served, serving, wait_until
 
 HTML = {"Accept": "text/html"}
 
@@ -19,6 +20,14 @@ HTML = {"Accept": "text/html"}
 def rooms_come_back() -> threading.Event:
     """Not before this is set."""
     return threading.Event()
+
+
+@pytest.fixture
+def waiting(monkeypatch: pytest.MonkeyPatch) -> list[float | None]:
+    """For each request that has come too early, the seconds that it may wait."""
+    found, wait = [], Start.wait_until_ready
+    monkeypatch.setattr(Start, "wait_until_ready", lambda it, most: found.append(most) or wait(it, most))
+    return found
 
 
 @pytest.fixture
@@ -31,6 +40,7 @@ def starting(monkeypatch: pytest.MonkeyPatch, rooms_come_back: threading.Event) 
         await keep_in(hub, database)
 
     monkeypatch.setattr(Hub, "keep_in", slowly)
+    monkeypatch.setattr("app.server.starting.SHORT", 0.01)
     with serving(ready=False) as served:
         yield served
 
@@ -51,11 +61,12 @@ def test_a_page_says_so(starting: Served, lang: str, sentence: str) -> None:
     assert starting.http.get("/lessons").json()["code"] == "starting"
 
 
-def test_programs_and_sockets_wait(starting: Served, rooms_come_back: threading.Event) -> None:
+def test_programs_and_sockets_wait(starting: Served, waiting: list, rooms_come_back: threading.Event) -> None:
     with ThreadPoolExecutor(2) as beside:
         made = beside.submit(starting.make)
         member = beside.submit(starting.enter)
-        assert starting.http.get("/lessons").status_code == 503, "both have been asked for by now"
+        wait_until(lambda: waiting == [None, None])
+        assert starting.http.get("/lessons").status_code == 503
         assert not made.done()
         assert not member.done()
         rooms_come_back.set()
@@ -65,10 +76,10 @@ def test_programs_and_sockets_wait(starting: Served, rooms_come_back: threading.
     assert starting.http.get("/lessons").status_code == 200
 
 
-def test_a_server_that_ends_before_it_is_ready_keeps_nobody_waiting(starting: Served) -> None:
+def test_a_server_that_ends_before_it_is_ready_keeps_nobody_waiting(starting: Served, waiting: list) -> None:
     with ThreadPoolExecutor(1) as beside:
         asked = beside.submit(starting.http.get, "/api/rooms/live")
-        assert starting.http.get("/lessons").status_code == 503
+        wait_until(lambda: waiting == [None])
         starting.end()
         assert asked.result().status_code == 503
 

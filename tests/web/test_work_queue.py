@@ -73,6 +73,11 @@ class Queue:
 
 
 @pytest.fixture
+def _no_worker_process():
+    """These tests use real processes."""
+
+
+@pytest.fixture
 async def queue() -> AsyncIterator[Queue]:
     made = Queue(2)
     yield made

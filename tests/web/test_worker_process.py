@@ -48,6 +48,11 @@ def refused() -> None:
 
 
 @pytest.fixture
+def _no_worker_process():
+    """These tests use real processes."""
+
+
+@pytest.fixture
 def process() -> Iterator[WorkerProcess]:
     worker = WorkerProcess(seconds=1)
     yield worker

@@ -8,16 +8,21 @@ from contextlib import contextmanager
 from functools import partial
 from threading import Thread
 from typing import Any, Self
+from unittest.mock import patch
 
 from kazoo.client import KazooClient
 from kazoo.retry import KazooRetry
 
+from app.rooms.branch import Branch
 from app.rooms.room import Room
 from app.sim.timeline import Timeline
 from protocols.zookeeper import jute
 from protocols.zookeeper import operations as ops
 from protocols.zookeeper.errors import Code, ZooKeeperError
 from tests.serving import PATIENCE, Served, serving
+
+SESSION_SECONDS = 40
+"""The longest time-out that a room gives."""
 
 
 class Live:
@@ -43,11 +48,15 @@ class Live:
         """A client that knows these servers; without any, all."""
         hosts = [self.served.zookeeper[name] for name in servers or self.served.zookeeper]
         quick = KazooRetry(max_tries=-1, delay=0.02, backoff=1, max_jitter=0.1)
-        options = {"connection_retry": quick, "timeout": 10.0} | options
+        options = {"connection_retry": quick, "timeout": SESSION_SECONDS} | options
         made = KazooClient(",".join(f"{host}:{port}" for host, port in hosts), **options)
         self.clients.append(made)
         made.start(timeout=PATIENCE)
         return made
+
+    def run_until(self, true: Callable[[], Any], branch: str = "b1") -> Any:
+        """Advance a branch in small steps until `true` returns something, and return that."""
+        return eventually(lambda: true() or self.served.inside(partial(run_on, self.room, branch)))
 
     def machines(self) -> list[str]:
         names = self.served.inside(lambda: list(self.timeline.sim.cluster.machines))
@@ -84,11 +93,30 @@ def live(**settings: Any) -> Iterator[Live]:
             room.end()
 
 
+@contextmanager
+def without_idle_time() -> Iterator[None]:
+    """Let a room's time go on only while somebody waits for an answer, so that its history does not grow
+    with the time that a test takes."""
+    advance = Branch.advance
+    with patch.object(Branch, "advance", lambda branch, _seconds, *more: advance(branch, 0.0, *more)):
+        yield
+
+
+def run_on(room: Room, branch: str) -> None:
+    """Advance a branch by one small step. It must be called on the server's loop."""
+    found = room.tree.find(branch)
+    room.clock.run_to(found, found.timeline.time + 50_000, 10_000)
+
+
 class Plain:
     """A bare connection with a session."""
 
     def __init__(
-        self, host: str, port: int, timeout: int = 10_000, hello: jute.ConnectRequest | None = None
+        self,
+        host: str,
+        port: int,
+        timeout: int = SESSION_SECONDS * 1000,
+        hello: jute.ConnectRequest | None = None,
     ) -> None:
         self.socket = socket.create_connection((host, port), PATIENCE)
         self.events: list[tuple[int, str]] = []

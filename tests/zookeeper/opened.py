@@ -72,7 +72,7 @@ class Ensemble:
         self.lines.append(line)
         known = request.session in (0, *range(1, len(self.lines)))
         session = (request.session or len(self.lines)) if known else 0
-        timeout = min(max(request.timeout, 100), 20_000) * 1000 if known else 0
+        timeout = min(max(request.timeout, 100), 120_000) * 1000 if known else 0
         self.later(lambda: line.say(Connected(1, 1, session, PASSWORD if known else bytes(16), timeout)))
         return line
 
@@ -169,7 +169,8 @@ class Line:
 
 @asynccontextmanager
 async def opened(**settings: Any) -> AsyncIterator[tuple[Listener, Ensemble]]:
-    chosen = {f"zookeeper_{name}": value for name, value in {"port": 0, **settings}.items()}
+    usual = {"port": 0, "hello_seconds": PATIENCE}
+    chosen = {f"zookeeper_{name}": value for name, value in (usual | settings).items()}
     ensemble = Ensemble()
     listener = Listener(ensemble, Settings.model_validate(chosen))
     await listener.start()
@@ -210,7 +211,7 @@ class Bare:
         return cls(*await asyncio.open_connection(*listener.addresses[server]))
 
     @classmethod
-    async def client(cls, listener: Listener, server: str = "n1", lease: int = 10_000) -> Bare:
+    async def client(cls, listener: Listener, server: str = "n1", lease: int = 120_000) -> Bare:
         """One that has a session."""
         bare = await cls.to(listener, server)
         bare.frame(jute.write_connect(ConnectRequest(0, lease)))

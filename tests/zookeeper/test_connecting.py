@@ -90,7 +90,7 @@ def test_a_client_connects_during_an_election(watched: Watched, hold: bool) -> N
 
 
 def test_a_client_gets_its_session_back_during_an_election(watched: Watched) -> None:
-    client, states = watched.room.client(timeout=30.0), list[str]()
+    client, states = watched.room.client(), list[str]()
     client.add_listener(states.append)
     watched.crash_leader()
     wait_until(lambda: "CONNECTED" in states)
@@ -116,6 +116,6 @@ def test_a_monitor_does_not_end_slow_motion(watched: Watched) -> None:
 def test_authentication_is_part_of_connecting(watched: Watched) -> None:
     """kazoo waits for its answer only as long as for that of the handshake."""
     watched.room.do("link * -> * delay 100ms")
-    client = watched.room.client(timeout=40.0)
+    client = watched.room.client()
     assert client.add_auth_async("digest", "ada:secret").get(timeout=PATIENCE)
     assert not watched.is_hurried()

@@ -7,6 +7,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
+from functools import partial
 from pathlib import Path
 from random import Random
 from typing import Any, get_args
@@ -15,7 +16,6 @@ import pytest
 from fastapi.dependencies.utils import get_flat_params
 from fastapi.routing import APIRoute
 
-from app.jobs import queue
 from app.rooms import wire
 from app.server.application import all_routers
 from app.sim.commands import quote
@@ -26,7 +26,7 @@ from protocols.zookeeper.acl import digest_id
 from tests.serving import PATIENCE, Served, serving, wait_until
 from tests.sweeping import sampled
 from tests.teach.classes.held import Browser
-from tests.zookeeper.live import Plain
+from tests.zookeeper.live import Plain, run_on, without_idle_time
 from tests.zookeeper.test_secrets import readable
 
 CONFIG = {"services": ["zookeeper"], "nodes": 3, "clients": 1, "seed": 1}
@@ -50,6 +50,12 @@ def routes_to_a_room() -> Iterator[tuple[APIRoute, set[str]]]:
         names = {it.alias for it in get_flat_params(route.dependant)}
         if "GET" in route.methods and ("room" in names or "class" in route.path):
             yield route, names
+
+
+@pytest.fixture(autouse=True)
+def _without_idle_time() -> Iterator[None]:
+    with without_idle_time():
+        yield
 
 
 class World:
@@ -80,7 +86,7 @@ class World:
 
     @contextmanager
     def real_client(self) -> Iterator[Plain]:
-        with Plain(*self.made["zookeeper"]["n1"], timeout=40_000) as real:
+        with Plain(*self.made["zookeeper"]["n1"]) as real:
             real.ask(ops.AddAuth("digest", LOGINS["real"].encode()))
             yield real
 
@@ -94,7 +100,8 @@ class World:
             mark = {"kind": "press", "target": "c1", "commands": [command]}
             press = {"id": f"press-{len(self.driver.seen)}", "tab": ["zookeeper", "tree"], "marks": [mark]}
             assert self.driver.ask("command", text=command, action=press, answer=True)["type"] == "ok"
-        wait_until(lambda: self.served.inside(self._is_idle))
+        step = partial(run_on, self.room, self.room.tree.current.id)
+        wait_until(lambda: self.served.inside(lambda: self._is_idle() or step()))
 
     def _is_idle(self) -> bool:
         state = self.room.tree.current.cluster.machines["c1"].processes[0].state
@@ -225,18 +232,14 @@ class World:
 
 @pytest.mark.ci
 @pytest.mark.parametrize("seed", sampled(range(20), 1))
-def test_no_route_or_message_gives_a_viewer_a_secret_at_any_moment(
-    seed: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(queue, "_has_protocols_of_this_process", lambda _: True)  # start no worker processes
+def test_no_route_or_message_gives_a_viewer_a_secret_at_any_moment(seed: int, tmp_path: Path) -> None:
     rng, settings = Random(seed), SERVER | {"database": str(tmp_path / "kept.db"), "live": False}
     with serving(**settings) as served, World(served) as world:
         for step in range(1, 25):
             world.act(rng)
             if step % 8 == 0:
-                world.driver.ask("transport", action="pause")  # or the run grows with the test's time
                 world.ask_routes(rng, world.moment(rng), Browser(served))
-                world.driver.ask("transport", action="play" if step < 24 else "pause")
+        world.driver.ask("transport", action="pause")
         world.ask_socket(rng, world.moment(rng))
         assert world.secrets > set(CREDENTIALS)
         world.driver.ask("fork", at=world.moment(rng), private=False)

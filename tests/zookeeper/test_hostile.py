@@ -80,15 +80,16 @@ async def test_a_body_that_cannot_be_read_is_answered_and_forgiven(caplog: pytes
 
 
 async def test_half_open_handshakes_are_not_waited_for(caplog: pytest.LogCaptureFixture) -> None:
-    async with opened(hello_seconds=0.3) as (listener, ensemble):
+    async with opened() as (listener, ensemble):
         other = await Bare.client(listener)
+        listener.clients.settings = listener.settings.model_copy(update={"zookeeper_hello_seconds": 0.05})
         for sent in (b"", b"\x00", HELLO[:4], HELLO[:-1]):
             bare = await Bare.to(listener)
             bare.writer.write(sent)
             assert await bare.rest() == b""
         await other.lives()
         assert len(ensemble.lines) == 1
-    assert caplog.text.count("It has said nothing for 0.3 s.") == 4
+    assert caplog.text.count("It has said nothing for 0.05 s.") == 4
 
 
 async def test_one_byte_at_a_time() -> None:
@@ -103,13 +104,14 @@ async def test_one_byte_at_a_time() -> None:
 
 
 async def test_a_thousand_at_once(caplog: pytest.LogCaptureFixture) -> None:
-    async with opened(max_connections=50, max_connections_per_server=40, hello_seconds=0.5) as (listener, _):
+    async with opened(max_connections=50, max_connections_per_server=40) as (listener, _):
         old = await Bare.client(listener)
         crowd = [await Bare.to(listener) for _ in range(1000)]
-        ends = await asyncio.gather(*(bare.rest() for bare in crowd))
-        assert set(ends) == {b""}
+        await until(lambda: sum(bare.reader.at_eof() for bare in crowd) == 1000 - 39)
         await old.lives()
-        assert len(listener.clients.connections["n1"]) == 1
+        for bare in crowd:
+            bare.close()
+        await until(lambda: len(listener.clients.connections["n1"]) == 1)
         await (await Bare.client(listener)).lives()
     assert caplog.text.count("takes no further ZooKeeper client: it has 40 of 40.") == 1, (
         "not a line for each"

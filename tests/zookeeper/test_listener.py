@@ -57,7 +57,7 @@ async def test_kazoo_connects_uses_and_moves_to_another_server_with_its_session(
             asyncio.run_coroutine_threadsafe(crash(port), loop).result(PATIENCE)
 
         hosts = ",".join(f"{host}:{port}" for host, port in listener.addresses.values())
-        client = KazooClient(hosts, timeout=10)
+        client = KazooClient(hosts, timeout=PATIENCE)
         seen = await asyncio.wait_for(asyncio.to_thread(use_and_lose_a_server, client, lose), PATIENCE)
     path, data, missing, children, version, again, same, events = seen
     assert (path, data, missing, children, again) == ("/a", b"two", None, ["a"], b"two")
@@ -153,13 +153,35 @@ async def test_a_client_that_goes_hangs_up_in_the_room() -> None:
         assert not listener.clients.connections["n1"]
 
 
+class HeldClock:
+    """A connection's view of its loop: timers go off, but the time is what a test says."""
+
+    def __init__(self) -> None:
+        self.now, self.timers, self._loop = 0.0, 0, asyncio.get_running_loop()
+        self.call_soon = self._loop.call_soon
+
+    def time(self) -> float:
+        return self.now
+
+    def call_later(self, *timer) -> asyncio.TimerHandle:
+        self.timers += 1
+        return self._loop.call_later(*timer)
+
+
 async def test_a_client_that_falls_silent_is_not_kept(caplog: pytest.LogCaptureFixture) -> None:
     async with opened() as (listener, ensemble):
-        bare = await Bare.client(listener, lease=1500)
-        for _ in range(20):
-            await asyncio.sleep(0.1)
+        bare, clock = await Bare.to(listener), HeldClock()
+        await until(lambda: listener.clients.connections["n1"])
+        next(iter(listener.clients.connections["n1"])).loop = clock
+        bare.frame(jute.write_connect(ConnectRequest(0, 100)))
+        await bare.connected()
+        for _ in range(3):
             bare.ping()
+            await bare.heard()
+            clock.now += 0.09
+            await until(lambda timers=clock.timers: clock.timers > timers)
         assert not ensemble.lines[0].over, "pings keep it"
+        clock.now += 0.02
         await until(lambda: ensemble.lines[0].over)
         assert caplog.text.count("It has been silent for") == 1
 
@@ -269,8 +291,8 @@ async def test_stat() -> None:
 async def test_cons() -> None:
     answer = await asked("cons")
     assert re.search(
-        r"^ /127\.0\.0\.1:\d+\[1\]\(queued=0,recved=2,sent=2,sid=0x1,lop=EXIS,est=\d{13},to=10000,lcxid=0x4d,"
-        r"lzxid=0x7,lresp=\d+,llat=\d+,minlat=\d+,avglat=\d+,maxlat=\d+\)$",
+        r"^ /127\.0\.0\.1:\d+\[1\]\(queued=0,recved=2,sent=2,sid=0x1,lop=EXIS,est=\d{13},to=120000,"
+        r"lcxid=0x4d,lzxid=0x7,lresp=\d+,llat=\d+,minlat=\d+,avglat=\d+,maxlat=\d+\)$",
         answer,
         re.MULTILINE,
     )

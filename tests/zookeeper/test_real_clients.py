@@ -366,10 +366,9 @@ def test_tree_cache(room: Live, zk: Any, base: str) -> None:
     cache.close()
 
 
-def test_at_full_speed_who_comes_late_is_rushed_for_too(room: Live, zk: Any) -> None:
-    """Time leaps for a handshake, however much of it has passed before."""
-    while room.timeline.sim.cluster.now <= PATIENCE:
-        zk.sync("/")
+def test_at_full_speed_who_comes_late_is_rushed_for_too() -> None:
+    """Time leaps for a handshake, however much of it has passed before. The room is a new one, because
+    sessions that others have left limit a leap."""
 
     def leap_for_a_new_client() -> int:
         (gateway,) = room.room.clock.external
@@ -379,7 +378,9 @@ def test_at_full_speed_who_comes_late_is_rushed_for_too(room: Live, zk: Any) -> 
         line.hang_up()
         return leap
 
-    assert room.served.inside(leap_for_a_new_client) > 0
+    with live() as room:
+        room.run_until(lambda: room.timeline.time > PATIENCE)
+        assert room.served.inside(leap_for_a_new_client) > 0
 
 
 class Nobody:

@@ -6,7 +6,7 @@ import socket
 import threading
 import time
 from collections import Counter
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from typing import Any
 
 import pytest
@@ -15,11 +15,13 @@ from kazoo.exceptions import ConnectionLoss, KazooException, NodeExistsError, Se
 
 from app.rooms import wire
 from app.sim.timeline import Timeline
+from protocols.zookeeper import jute
 from protocols.zookeeper import operations as ops
 from tests.serving import LIVE_TOKEN, PATIENCE
 from tests.zookeeper.live import Live, Plain, eventually, live
 
 LOST = (ConnectionLoss, SessionExpiredError)
+PING = bytes.fromhex("fffffffe0000000b")
 
 
 @pytest.fixture
@@ -30,12 +32,12 @@ def room() -> Iterator[Live]:
 
 @pytest.fixture
 def slow() -> Iterator[Live]:
-    """At a pace at which one virtual second takes a hundred; somebody watches."""
+    """At a pace at which one virtual second takes a thousand; somebody watches."""
 
     async def look(text: str) -> None:
         pass
 
-    with live(speed="1/100") as running:
+    with live(speed="1/1000") as running:
         running.served.inside(lambda: running.room.audience.join(wire.Hello(1), "en", look, trusted=True))
         yield running
         running.served.inside(lambda: running.room.tree.current.set_speed("max"))
@@ -85,7 +87,7 @@ def test_who_comes_first_waits_for_the_first_leader(room: Live) -> None:
         assert first.session > 0
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_a_closed_session_and_one_that_is_silent(room: Live) -> None:
     """Closing deletes the ephemerals at once; a client that dies keeps them for its time-out."""
     polite, witness = room.client(), room.client()
@@ -101,7 +103,7 @@ def test_a_closed_session_and_one_that_is_silent(room: Live) -> None:
     assert time.monotonic() - begun > 1, "half its time at least, however much others hurry"
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_what_is_acknowledged_is_never_lost(room: Live) -> None:
     """A counter, a lock and a queue, while servers crash and restart. An increment that was acknowledged is
     counted once; one whose connection was lost, once or not at all."""
@@ -116,7 +118,7 @@ def test_what_is_acknowledged_is_never_lost(room: Live) -> None:
     ]
     for thread in threads:
         thread.start()
-    faults(room, until=lambda: all(enough(mine) for mine in said))
+    faults(room, said)
     over.set()
     for thread in threads:
         thread.join(PATIENCE)
@@ -138,25 +140,26 @@ def test_what_is_acknowledged_is_never_lost(room: Live) -> None:
     assert eventually(lambda: no_law_is_broken(room))
 
 
-def enough(said: Counter[Any]) -> bool:
-    """A worker has been acknowledged ten times."""
-    return sum(count for what, count in said.items() if what not in ("unsure", "two at once")) >= 10
+def acknowledged(said: Counter[Any]) -> int:
+    return sum(count for what, count in dict(said).items() if what not in ("unsure", "two at once"))
 
 
-def faults(room: Live, until: Callable[[], bool]) -> None:
-    """One server after another, the leader as well, never more than two at once; at least a dozen faults."""
+def faults(room: Live, said: list[Counter[Any]]) -> None:
+    """One server after another, the leader as well, never more than two at once; at least a dozen faults,
+    and until each worker has been acknowledged ten times."""
     down: list[str] = []
-    rng, end = random.Random(4), time.monotonic() + 2 * PATIENCE
+    rng = random.Random(4)
     for fault in itertools.count():
-        if fault >= 12 and until():
+        if fault >= 12 and min(map(acknowledged, said)) >= 10:
             break
-        assert time.monotonic() < end, "the clients do not come on"
+        assert fault < 500, "the clients do not come on"
         if len(down) == 2 or (down and rng.random() < 0.4):
             room.do(f"restart {down.pop(0)}")
         else:
             down.append(rng.choice([n for n in room.served.zookeeper if n not in down]))
             room.do(f"crash {down[-1]}")
-        time.sleep(rng.uniform(0.1, 0.5))
+        more = sum(map(acknowledged, said)) + rng.randint(5, 20)
+        eventually(lambda more=more: sum(map(acknowledged, said)) >= more)
     for name in down:
         room.do(f"restart {name}")
 
@@ -229,29 +232,29 @@ def children(zk: Any, path: str) -> list[str]:
 # -- wall time and virtual time ------------------------------------------------------------------------------
 
 
-@pytest.mark.slow
-def test_slow_motion_neither_delays_a_handshake_nor_expires_anybody(slow: Live) -> None:
-    zk = slow.client(timeout=3.0)
-    states: list[str] = []
-    zk.add_listener(states.append)
-    made = zk.create_async("/slow")
-    time.sleep(4)
-    assert set(states) <= {"CONNECTED"}  # kazoo may report the first connection after start() has returned
-    assert not made.ready(), "a write takes its virtual tenth of a second, and that takes ten"
-    assert slow.machines() != []
+def ping_during_a_write(plain: Plain) -> bytes:
+    """Ask for a write, ping, and return the first answer."""
+    plain.say(jute.write_request(1, ops.Create("/later", b"", (ops.Acl(31, "world", "anyone"),), 0)))
+    plain.say(PING)
+    return plain.hear()
 
 
-@pytest.mark.slow
+def test_slow_motion_delays_neither_a_handshake_nor_a_ping(slow: Live) -> None:
+    with Plain(*slow.served.zookeeper["n1"]) as plain:
+        assert ping_during_a_write(plain)[:4] == PING[:4], "the write takes its virtual tenth of a second"
+        assert slow.machines() != []
+
+
 def test_time_that_stands_is_answered_as_well(room: Live) -> None:
-    zk = room.client(timeout=3.0)
-    states: list[str] = []
-    zk.add_listener(states.append)
-    room.served.inside(lambda: setattr(room.room.tree.current, "playing", False))
-    stood, made = room.timeline.time, zk.create_async("/later")
-    time.sleep(4)
-    assert (room.timeline.time, set(states) - {"CONNECTED"}, made.ready()) == (stood, set(), False)
-    room.served.inside(lambda: setattr(room.room.tree.current, "playing", True))
-    assert made.get(timeout=PATIENCE) == "/later"
+    with Plain(*room.served.zookeeper["n1"]) as plain:
+        room.served.inside(lambda: setattr(room.room.tree.current, "playing", False))
+        stood = room.timeline.time
+        assert ping_during_a_write(plain)[:4] == PING[:4]
+        ticks = room.served.hub.metrics.ticks
+        eventually(lambda: room.served.hub.metrics.ticks > ticks + 2)
+        assert room.timeline.time == stood
+        room.served.inside(lambda: setattr(room.room.tree.current, "playing", True))
+        assert plain.hear().endswith(b"/later")
 
 
 def test_whom_nobody_watches_gets_real_time() -> None:

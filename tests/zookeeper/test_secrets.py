@@ -26,7 +26,7 @@ from protocols.zookeeper.acl import digest_id
 from protocols.zookeeper.errors import ZooKeeperError
 from protocols.zookeeper.sealed import data_length
 from tests.serving import LIVE_TOKEN
-from tests.zookeeper.live import Live, Plain, eventually, live
+from tests.zookeeper.live import Live, Plain, live, without_idle_time
 
 PASSWORD, DATA = "hunter2hunter2", b"the-crown-jewels"
 LOGIN = [("digest", f"alice:{PASSWORD}")]
@@ -40,10 +40,22 @@ ROUTES = (
 )  # fmt: skip
 
 
+@pytest.fixture(autouse=True)
+def _without_idle_time() -> Iterator[None]:
+    with without_idle_time():
+        yield
+
+
 @pytest.fixture
 def room() -> Iterator[Live]:
     with live(live_loopback_drives=False) as running:
         yield running
+
+
+def settle(room: Live) -> None:
+    """Let all servers learn what one of them has acknowledged."""
+    end = room.timeline.time + 100_000
+    room.run_until(lambda: room.timeline.time >= end)
 
 
 def readable(text: bytes) -> bytes:
@@ -93,6 +105,7 @@ def test_only_the_client_and_drivers_read_a_protected_znode(room: Live) -> None:
         zk.create("/open", b"for-everybody")
         data, stat = zk.get("/s")
         assert (data, stat.dataLength, zk.get_acls("/s")[0]) == (DATA, len(DATA), HERS)
+        settle(room)
         while b"for-everybody" not in readable(encode(watching.seen)):
             watching.hear("events")
     assert not any(secret in readable(encode(watching.seen)) for secret in SECRETS)
@@ -107,6 +120,7 @@ def test_only_the_client_and_drivers_read_a_protected_znode(room: Live) -> None:
 
 def test_a_page_reads_it_only_while_it_drives(room: Live) -> None:
     room.client(auth_data=LOGIN).create("/s", DATA, acl=HERS)
+    settle(room)
     for page, token, data in (("a-driver", {"token": LIVE_TOKEN}, DATA), ("a-viewer", {}, b"")):
         with room.served.enter(page=page, **token) as member:
             member.hear("welcome")
@@ -138,7 +152,7 @@ def test_every_kind_of_request_is_sealed(room: Live) -> None:
 def test_nothing_from_the_trace_opens_the_znode(room: Live) -> None:
     room.client(auth_data=LOGIN).create("/s", DATA, acl=HERS)
     node = room.timeline.sim.cluster.processes
-    held = eventually(lambda: [p.state.tree["/s"] for p in node if "/s" in getattr(p.state, "tree", ())])[0]
+    held = next(p.state.tree["/s"] for p in node if "/s" in getattr(p.state, "tree", ()))
     for login in (("digest", held.acl[0].id), ("digest", "super:test")):
         with pytest.raises(NoAuthError):
             room.client(auth_data=[login]).get("/s")
@@ -151,7 +165,7 @@ def test_nothing_from_the_trace_opens_the_znode(room: Live) -> None:
         driver.ask("command", text="join z1 on zookeeper")
         for line in ("addauth digest super:test", "get /s"):
             driver.ask("command", text=f"tell z1 zk '{line}'", answer=True)
-        eventually(lambda: any("protected bytes" in line for line in output(room, "z1")))
+        room.run_until(lambda: any("protected bytes" in line for line in output(room, "z1")))
     thief = room.client()
     for path in ("/copy", "/zookeeper/quota/s/zookeeper_limits"):
         thief.create(path, held.data, makepath=True)
@@ -161,6 +175,7 @@ def test_nothing_from_the_trace_opens_the_znode(room: Live) -> None:
 
 def test_a_visitors_copy_has_no_secret_even_for_its_superuser(room: Live) -> None:
     room.client(auth_data=LOGIN).create("/s", DATA, acl=HERS)
+    settle(room)
     with room.served.enter() as visitor:
         view = visitor.hear("welcome")["view"]
         at = {"branch": "b1", "seq": view["seq"], "time": view["time"]}
@@ -168,7 +183,7 @@ def test_a_visitors_copy_has_no_secret_even_for_its_superuser(room: Live) -> Non
         visitor.ask("command", text="join z1 on zookeeper")
         for line in ("addauth digest super:test", "setAcl /s world:anyone:cdrwa", "get /s"):
             assert visitor.ask("command", text=f"tell z1 zk '{line}'", answer=True)["type"] == "ok"
-        eventually(lambda: any("16 protected bytes" in line for line in output(room, "z1", copy)))
+        room.run_until(lambda: any("16 protected bytes" in line for line in output(room, "z1", copy)), copy)
         assert leaks(room, copy) == []
 
 
@@ -176,15 +191,18 @@ def test_data_that_was_written_before_its_acl_leaves_the_past(room: Live) -> Non
     zk = room.client(auth_data=LOGIN)
     zk.create("/s", DATA)
     zk.create("/open", b"for-everybody")
+    settle(room)
     assert leaks(room) == [DATA]
     events = room.served.inside(lambda: room.timeline.events(1, room.timeline.head))
     zk.set_acls("/s", HERS)
-    eventually(lambda: not leaks(room))
+    room.run_until(lambda: not leaks(room))
     again = room.served.inside(lambda: room.timeline.events(1, len(events)))
     assert [(e.time, e.kind, e.node) for e in again] == [(e.time, e.kind, e.node) for e in events]
     assert (zk.get("/s")[0], b"for-everybody" in shown_to_viewers(room)) == (DATA, True)
     zk.set_acls("/s", OPEN_ACL_UNSAFE)
-    eventually(lambda: get(room, "znodes/export?path=/s").json()["znodes"][0].get("text") == DATA.decode())
+    room.run_until(
+        lambda: get(room, "znodes/export?path=/s").json()["znodes"][0].get("text") == DATA.decode()
+    )
 
 
 @pytest.mark.parametrize("first", ["client", "driver"])
@@ -196,13 +214,13 @@ def test_a_driver_shares_a_password_with_a_real_client(room: Live, first: str) -
         lines = (f"addauth digest alice:{PASSWORD}", f'create /s "{DATA.decode()} 1" digest:{ID}:cdrwa')
         for line in lines:
             driver.ask("command", text=f"tell z1 zk-typed '{line}'", answer=True)
-        eventually(lambda: "Created /s" in output(room, "z1"))
+        room.run_until(lambda: "Created /s" in output(room, "z1"))
         zk = room.client(auth_data=LOGIN)
         zk.sync("/s")
         assert zk.get("/s")[0] == DATA + b" 1"
         edit = json.dumps({"op": "setData", "path": "/s", "data": "dGhlLWNyb3duLWpld2VscyAy"})
         driver.ask("command", text=f"tell z1 ask '{edit}'", answer=True)
-        eventually(lambda: zk.get("/s")[0] == DATA + b" 2")
+        room.run_until(lambda: zk.get("/s")[0] == DATA + b" 2")
     assert leaks(room) == []
 
 
@@ -216,7 +234,7 @@ def test_a_slip_in_the_shell_shows_no_secret_and_changes_nothing(room: Live) -> 
         driver.ask("command", text="join z1 on zookeeper")
         for line in lines:
             driver.ask("command", text=f"tell z1 zk-typed '{line}'", answer=True)
-        eventually(lambda: any("addauth digets ..." in it for it in output(room, "z1")))
+        room.run_until(lambda: any("addauth digets ..." in it for it in output(room, "z1")))
     assert leaks(room) == []
     assert zk.get("/s")[0] == DATA
 

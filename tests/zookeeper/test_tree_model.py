@@ -139,12 +139,14 @@ def every_line() -> list[str]:
     return lines
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("seed", range(4))
-def test_trees_and_watches_are_the_servers_own_after_every_command_and_flag(seed: int) -> None:
+@pytest.mark.ci
+@pytest.mark.parametrize(("seed", "most"), sampled([(0, 30), *((seed, None) for seed in range(4))], 1))
+def test_trees_and_watches_are_the_servers_own_after_every_command_and_flag(
+    seed: int, most: int | None
+) -> None:
     rng, lines = Random(seed), every_line()
     rng.shuffle(lines)
-    for start in range(0, len(lines), 30):
+    for start in range(0, most or len(lines), 30):
         run = Run(seed)
         run.type("c1", "create /a", "create /a/b", "addWatch /a", "setquota -n 9 /a", ms=900)
         for line in lines[start : start + 30]:
@@ -220,11 +222,12 @@ def test_a_prediction_comes_true(watch: str, command: str, truth: str, notified:
     assert sorted(fact.split()[1] for fact in last["facts"] if fact.startswith("notified")) == notified
 
 
-@pytest.mark.slow
-def test_many_children_a_long_name_and_a_deep_path_are_folded() -> None:
+@pytest.mark.ci
+@pytest.mark.parametrize("children", sampled([300, 5000], 1))
+def test_many_children_a_long_name_and_a_deep_path_are_folded(children: int) -> None:
     run = Run()
     for paths in (
-        ["/big", *(f"/big/{n}" for n in range(5000))],
+        ["/big", *(f"/big/{n}" for n in range(children))],
         ["/d" * n for n in range(1, 40)],
         ["/" + "长" * 600],
     ):
@@ -232,7 +235,7 @@ def test_many_children_a_long_name_and_a_deep_path_are_folded() -> None:
         run.do(f"tell c1 ask {quote(json.dumps({'op': 'multi', 'operations': creates}))}")
     run.type("c1", f"get -w {'/d' * 39}")
     many, _, _, deep = ({row["path"]: row for row in report["rows"]} for report in run.followed())
-    assert many["/big"]["folded"] + sum(path.startswith("/big/") for path in many) == 5000
+    assert many["/big"]["folded"] + sum(path.startswith("/big/") for path in many) == children
     assert "/d" * 39 in deep
 
 

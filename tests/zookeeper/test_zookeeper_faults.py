@@ -103,7 +103,7 @@ def test_one_kind_of_fault_alone(kind: str) -> None:
     suffer_and_recover(f"only {kind}", (kind,))
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 @given(st.integers(0, 2**40), st.sets(st.sampled_from(GUESTS), min_size=1))
 @examples(3)
 def test_any_faults(seed: int, kinds: set[str]) -> None:
@@ -143,13 +143,11 @@ def run_hash() -> str:
 
 
 @pytest.mark.ci
-def test_the_same_trace_under_any_hash_seed() -> None:
+@pytest.mark.parametrize("hash_seed", sampled(["1", "4242"], 1))
+def test_the_same_trace_under_any_hash_seed(hash_seed: str) -> None:
     """Trees are hash tries, whose order depends on the process: none of it reaches the trace."""
     code = "from tests.zookeeper.test_zookeeper_faults import run_hash; print(run_hash())"
-    found = {
-        subprocess.check_output(
-            [sys.executable, "-c", code], env={**os.environ, "PYTHONHASHSEED": hash_seed}, text=True
-        )
-        for hash_seed in ("1", "4242")
-    }
-    assert found == {run_hash() + "\n"}
+    environment = os.environ | {"PYTHONHASHSEED": hash_seed}
+    assert (
+        subprocess.check_output([sys.executable, "-c", code], env=environment, text=True) == run_hash() + "\n"
+    )

@@ -327,7 +327,7 @@ def test_some_bugs_need_a_duplicate_a_fourth_node_an_order_or_requests_apart(
     assert how in str(tried)
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_a_notebook_is_told_how_large_it_was(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("app.python_api.hunting.MOMENTS", 5_000)
     tried = quorumscope.hunt("2pc", every=True)

@@ -51,7 +51,7 @@ def test_write_back_leaves_nothing_to_be_found(n: int, w: int, r: int) -> None:
     assert (found.finding, found.is_complete) == (None, True)
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_a_larger_store_is_searched_whole() -> None:
     assert find("stale", 7, w=4, r=4).is_complete
     assert length(find("non-linearizable", 7, w=4, r=4, readRepair=False)) == 15

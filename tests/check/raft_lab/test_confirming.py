@@ -50,7 +50,6 @@ def one_more_run(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv("MISTAKE", raising=False)
 
 
-@pytest.mark.slow
 def test_a_real_clock_decides_where_other_runs_pass(lab: Path, tmp_path: Path) -> None:
     examiner = Examiner(find_lab(lab), find_go(), tmp_path)
     failed = {name: Outcome(Trial(name, 1), True, 1_000_000) for name in ("TestFailsAlways", "TestFailsHere")}
@@ -60,7 +59,6 @@ def test_a_real_clock_decides_where_other_runs_pass(lab: Path, tmp_path: Path) -
     assert not second.is_confirmed
 
 
-@pytest.mark.slow
 def test_a_suspicion_is_called_one_and_the_search_goes_on(
     lab: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

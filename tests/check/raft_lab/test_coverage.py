@@ -38,7 +38,6 @@ def changed_lab(folder: Path, *changes: tuple[str, str]) -> str:
 # --- fields that are not recognized -------------------------------------------------------------------------
 
 
-@pytest.mark.slow
 def test_a_misspelt_field_is_named_and_can_be_given(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: Capture
 ) -> None:
@@ -78,7 +77,6 @@ RENAMED = [
 ]
 
 
-@pytest.mark.slow
 @for_each(("old", "new", "name"), RENAMED)
 def test_each_unknown_name_is_suggested_and_accuses_nobody(
     old: str, new: str, name: str, recording: str, tmp_path: Path
@@ -91,7 +89,6 @@ def test_each_unknown_name_is_suggested_and_accuses_nobody(
     assert watch(lines).violation is watch(lines, f"{name}={new}").violation is None
 
 
-@pytest.mark.slow
 def test_a_commit_index_that_counts_in_another_way_is_said_to_be_unchecked(
     recording: str, tmp_path: Path
 ) -> None:
@@ -106,7 +103,6 @@ def test_a_commit_index_that_counts_in_another_way_is_said_to_be_unchecked(
 # --- what has run -------------------------------------------------------------------------------------------
 
 
-@pytest.mark.slow
 def test_every_test_and_storm_runs_although_the_time_is_over() -> None:
     tests = [*(f"Test{n}" for n in range(28)), "StormB"]
     ran = [
@@ -117,7 +113,6 @@ def test_every_test_and_storm_runs_although_the_time_is_over() -> None:
     assert len(ran) == len(set(ran)) == 28 + LEAST_SEEDS
 
 
-@pytest.mark.slow
 def test_the_last_line_says_what_has_run(monkeypatch: pytest.MonkeyPatch, capsys: Capture) -> None:
     monkeypatch.delenv("MISTAKE", raising=False)
     assert main(["raft-lab", str(LAB), "--test", "Storm", "--runs", "1"]) == 0
@@ -126,7 +121,6 @@ def test_the_last_line_says_what_has_run(monkeypatch: pytest.MonkeyPatch, capsys
     assert said.endswith("1 of 2 storms. Raft’s laws were checked in 1 run. Not run: StormC.\n")
 
 
-@pytest.mark.slow
 def test_the_labs_tests_run_although_make_has_another_parameter(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: Capture
 ) -> None:
@@ -147,7 +141,6 @@ def test_the_labs_tests_run_although_make_has_another_parameter(
 # --- panics and replays -------------------------------------------------------------------------------------
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("mistake", ["panics-in-handler", "panics-in-start", "unlocks-twice"])
 def test_a_panic_is_named_with_the_students_line(
     program: Path, monkeypatch: pytest.MonkeyPatch, mistake: str
@@ -158,7 +151,6 @@ def test_a_panic_is_named_with_the_students_line(
     assert run(program, Trial("TestAgreement", 1)).panic_place == f"raft.go:{line}"
 
 
-@pytest.mark.slow
 def test_the_replay_of_a_panic_starts_before_the_message_that_was_being_handled(
     program: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -170,7 +162,6 @@ def test_the_replay_of_a_panic_starts_before_the_message_that_was_being_handled(
     assert fatal[0] - 10 < film.event_before < fatal[-1]
 
 
-@pytest.mark.slow
 def test_the_replay_of_a_second_vote_starts_before_its_request(
     program: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -189,7 +180,6 @@ def cluster_lines(state: dict[str, Any]) -> Iterator[dict[str, Any]]:
     return ({"t": 0, "start": str(n), "state": state} for n in range(3))
 
 
-@pytest.mark.slow
 def test_an_empty_log_that_ends_at_minus_one_is_not_older_than_another_empty_one() -> None:
     state = {"currentTerm": 0, "votedFor": -1, "log": {"keep": 0, "then": []}, "commitIndex": -1}
     asked = {"Term": 1, "CandidateId": 0, "LastLogIndex": -1, "LastLogTerm": -1}
@@ -217,7 +207,6 @@ def test_an_empty_log_that_ends_at_minus_one_is_not_older_than_another_empty_one
     assert "n0’s log is empty" in hint([{"Term": 1}])
 
 
-@pytest.mark.slow
 def test_a_heartbeat_in_term_zero_is_called_so() -> None:
     state = {"currentTerm": 0, "votedFor": -1}
     beat = {

@@ -63,7 +63,6 @@ def test_clients_read_what_the_program_agrees_on(program: Program) -> None:
     assert not any(line.sim.cluster.broken.values())
 
 
-@pytest.mark.slow
 def test_a_held_message_waits_and_a_cut_link_carries_nothing(program: Program) -> None:
     line = live_timeline(program)
     line.execute("hold every RequestVote * -> *")
@@ -80,7 +79,6 @@ def test_a_held_message_waits_and_a_cut_link_carries_nothing(program: Program) -
     assert states(line)[first].role == "leader"  # it has heard nothing
 
 
-@pytest.mark.slow
 def test_another_future_begins_at_any_moment_and_the_old_one_stays(program: Program) -> None:
     line = live_timeline(program)
     line.advance(2_000_000)
@@ -98,7 +96,6 @@ def test_another_future_begins_at_any_moment_and_the_old_one_stays(program: Prog
     assert again.hash() == line.hash()
 
 
-@pytest.mark.slow
 def test_what_the_program_alone_decides_is_refused(program: Program) -> None:
     line = live_timeline(program)
     for command in ("pause n0", "clock n0 2", "crash n0 before save"):
@@ -107,7 +104,6 @@ def test_what_the_program_alone_decides_is_refused(program: Program) -> None:
         assert refused.value.code == "lab-cannot"
 
 
-@pytest.mark.slow
 def test_a_rooms_tempo_starts_no_copy_of_the_program(program: Program) -> None:
     line = live_timeline(program)
     running = set(program.processes)

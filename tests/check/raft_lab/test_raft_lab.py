@@ -87,7 +87,6 @@ def test_a_law_names_the_mistake(program: Path, monkeypatch: pytest.MonkeyPatch,
     )
 
 
-@pytest.mark.slow
 def test_habits_are_no_mistakes(program: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """What tests/check/raft_lab/lab/raft/raft.go can do that looks odd and is right."""
     monkeypatch.delenv("MISTAKE", raising=False)
@@ -98,7 +97,6 @@ def test_habits_are_no_mistakes(program: Path, monkeypatch: pytest.MonkeyPatch) 
         assert watch(read_film(file), hinted=False).violation is None
 
 
-@pytest.mark.slow
 def test_a_slow_run_is_no_endless_loop(program: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Only what is done while time stands still counts."""
     monkeypatch.delenv("MISTAKE", raising=False)
@@ -119,7 +117,6 @@ def test_the_same_seed_gives_the_same_run_recorded_or_not(program: Path) -> None
     assert files[0].read_bytes() != files[1].read_bytes()
 
 
-@pytest.mark.slow
 def test_a_program_that_never_rests_is_named_with_its_line(
     program: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -130,7 +127,6 @@ def test_a_program_that_never_rests_is_named_with_its_line(
     assert outcome.busy_place.startswith("raft.go:")
 
 
-@pytest.mark.slow
 def test_the_command_writes_the_run_and_changes_no_file(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -143,7 +139,6 @@ def test_the_command_writes_the_run_and_changes_no_file(
     assert digest(lab) == before
 
 
-@pytest.mark.slow
 def test_the_command_says_why_it_writes_no_file(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -171,8 +166,7 @@ def test_what_is_missing_is_said(tmp_path: Path, monkeypatch: pytest.MonkeyPatch
     assert refused.value.code == "lab-go"
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("above", ["", "../"])
+@pytest.mark.parametrize("above", sampled(["", "../"], 1))
 def test_a_lab_of_before_2021_runs(tmp_path: Path, above: str) -> None:
     """It has no module, and its packages import each other by bare names, or from the folder above."""
     lab = shutil.copytree(LAB, tmp_path / "6.824")

@@ -75,8 +75,7 @@ def broken_in(program: Path, storm: str, seeds: range) -> Iterator[str]:
             yield film.violation.law
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("habits", ["", "all"])
+@pytest.mark.parametrize("habits", sampled(["", "all"], ["all"]))
 def test_a_right_program_bears_every_storm(
     program: Path, monkeypatch: pytest.MonkeyPatch, habits: str
 ) -> None:

@@ -144,7 +144,7 @@ def look(file: Path) -> list[Seen]:
     return [seen for lesson in json.loads(done.stdout) for seen in lesson]
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_a_sign_is_explained_when_it_is_drawn(stage: list[Seen]) -> None:
     explained: set[str] = set()
     for (lesson, step), seen in zip(steps(), stage, strict=True):
@@ -162,7 +162,7 @@ def stem(word: str) -> str:
     return ENDINGS.sub("", word.lower())
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_the_stage_writes_no_word_that_no_lesson_has_said(stage: list[Seen]) -> None:
     said: set[str] = set()
     early = []
@@ -175,7 +175,7 @@ def test_the_stage_writes_no_word_that_no_lesson_has_said(stage: list[Seen]) -> 
     assert early == []
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_a_message_is_named_when_it_flies(stage: list[Seen]) -> None:
     """Its pill says its name only then, and no question names one that nobody has seen."""
     named: set[str] = set()

@@ -18,6 +18,7 @@ from app.sim.expectations import run_scenario
 from app.teach.classes.events import Variant
 from app.teach.classes.practice.sheets import encoded
 from tests.limits import report_over
+from tests.sweeping import sampled
 
 ON_LANES = ("clocks", "cut", "snapshot", "delivery")
 WITH_BOARD = [name for name in KINDS if name not in ("history", "zookeeper-program", *ON_LANES)]
@@ -154,7 +155,7 @@ def test_a_recording_keeps_its_fields_and_ends_with_the_frames():
     assert "pictures" in json.loads(recording("zookeeper-program", 0, "example-1"))["frames"][0]
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 @pytest.mark.parametrize("name", KINDS)
 def test_a_wrong_rules_last_frame_marks_and_names_what_it_breaks(name):
     kind = KINDS[name]
@@ -216,8 +217,8 @@ def test_a_question_that_a_class_stored_without_a_board_gets_it(name):
     assert bytes(encoded(variant, name).question) == msgspec.json.encode(exercise.question)
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("seed", range(24))
+@pytest.mark.ci
+@pytest.mark.parametrize("seed", sampled(range(24), range(6)))
 def test_nodes_that_a_caption_calls_waiting_wait_on_its_board(seed):
     exercise = generate("commit-recovery", seed, version=LATEST)
     for run in (PROOF, *(it.rule for it in exercise.key.mistakes)):

@@ -17,7 +17,7 @@ from app.learn.practice.registry import KINDS
 from app.learn.practice.sheets import edited, recording, sheet
 from app.learn.practice.versions import LATEST
 from app.sim.errors import Refused
-from tests.sweeping import for_each
+from tests.sweeping import for_each, split
 
 SHEETS = tomllib.loads((Path(__file__).parent / "sheets.toml").read_text(encoding="utf-8"))["sheet"]
 
@@ -193,10 +193,11 @@ def test_a_generated_question_stands_in_its_editor(kind):
     assert again["sheet"]["fingerprint"] == generated["fingerprint"]
 
 
-@pytest.mark.slow
-def test_any_text_fills_a_draft_for_any_kind():
+@pytest.mark.ci
+@pytest.mark.parametrize("sheets", split(SHEETS, 20))
+def test_any_text_fills_a_draft_for_any_kind(sheets):
     rng = Random(1)
-    for it in SHEETS:
+    for it in sheets:
         for kind in (it["kind"], it["kind"], it["kind"], rng.choice([*KINDS])):
             words = re.split(r"(\W)", it["text"])
             for _ in range(3):

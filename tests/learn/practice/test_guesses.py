@@ -83,8 +83,8 @@ def is_answered(kind, text):
         return False
 
 
-@pytest.mark.slow
-@for_each("text", MISREAD)
+@pytest.mark.ci
+@for_each("text", MISREAD, sample=4)
 def test_prose_that_is_misread_is_answered_under_no_kind(text):
     assert [kind for kind in KINDS if is_answered(kind, text)] == []
     assert all(shown(kind, text).get("needsEdit") for kind in recognise(text).kinds)

@@ -53,7 +53,7 @@ def test_epochs_find_the_common_prefix_of_all_short_logs():
     assert [given for given, logs in pairs if kept(logs) != kafka_truncate.answer(given)] == []
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_the_protocol_does_what_the_keys_say_also_in_unusual_states():
     dice = Dice(1, "test")
     for given in dice.sample(writes(), 15):

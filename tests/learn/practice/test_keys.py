@@ -59,7 +59,7 @@ def next_states(logs, term, longest):
                 yield from (tuple(sorted(it)) for it in product(*choices))
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_all_logs_of_three_servers_up_to_term_four():
     reached = {((), (), ())}
     for term in range(1, 5):
@@ -70,7 +70,7 @@ def test_all_logs_of_three_servers_up_to_term_four():
             assert answer == (logs in reached), (logs, term)
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_all_states_of_three_acceptors_up_to_ballot_five():
     for accepted in combinations([None, *product(range(1, 6), "xy")], 3):
         given = {"accepted": accepted}

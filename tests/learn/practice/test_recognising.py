@@ -5,7 +5,7 @@ import pytest
 from app.learn.practice.recognising import SIGNS, recognise
 from app.learn.practice.registry import KINDS
 from tests.learn.practice.test_drafts import SHEETS
-from tests.sweeping import for_each
+from tests.sweeping import for_each, split
 
 LOGS = "A: 2 3 3\nB: 2 4\nC: 2 4\n"
 
@@ -14,9 +14,10 @@ def test_every_kind_has_signs():
     assert SIGNS.keys() == KINDS.keys()
 
 
-@pytest.mark.slow
-def test_every_sheet_that_has_an_answer_is_recognised():
-    found = [(it, recognise(it["text"])) for it in SHEETS if "answer" in it]
+@pytest.mark.ci
+@pytest.mark.parametrize("sheets", split([it for it in SHEETS if "answer" in it], 40))
+def test_every_sheet_that_has_an_answer_is_recognised(sheets):
+    found = [(it, recognise(it["text"])) for it in sheets]
     assert [it["text"] for it, seen in found if it["kind"] not in seen.kinds or seen.asks_other] == []
     assert [it["text"] for it, seen in found if seen.kinds[0] != it["kind"] and "?" in it["text"]] == []
 

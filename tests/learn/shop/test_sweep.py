@@ -8,7 +8,7 @@ from tests.learn.shop.beat_claims import BEATS, NO_FACTS
 from tests.learn.shop.ending_claims import ENDINGS
 from tests.learn.shop.playing import CHALLENGES, attacks, detours, play, random_attack
 from tests.learn.shop.reading import SENTENCES, endings_of, faults_in
-from tests.sweeping import for_each, sampled
+from tests.sweeping import for_each, sampled, split
 
 EVERY_ORDER, EVERY_PICTURE = False, True
 SWEEPS = [
@@ -52,16 +52,17 @@ def test_all_short_attacks_are_told_truly(challenge, struck, depth, merges):
     assert faults_of(challenge, struck, attacks(challenge, struck, depth, merges)) == []
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("struck", [False, True])
+@pytest.mark.ci
+@pytest.mark.parametrize("struck", sampled([False, True], 1))
 def test_detours_from_a_solution_that_is_longer_than_the_sweep_are_told_truly(struck):
     assert faults_of("shop-post/twice", struck, detours("shop-post/twice", struck)) == []
 
 
-@pytest.mark.slow
+@pytest.mark.ci
+@pytest.mark.parametrize("seeds", split(range(RANDOM_ATTACKS), 1))
 @pytest.mark.parametrize(("challenge", "struck"), [it[:2] for it in SWEEPS])
-def test_long_random_attacks_are_told_truly(challenge, struck):
-    for seed in range(RANDOM_ATTACKS):
+def test_long_random_attacks_are_told_truly(challenge, struck, seeds):
+    for seed in seeds:
         assert (
             faults_of(challenge, struck, random_attack(challenge, struck, RANDOM_MOVES, Random(seed))) == []
         )

@@ -13,17 +13,20 @@ from app.operate.configs.scenario import config_of, read_cluster, write_scenario
 from app.operate.configs.written import DEEPEST, MOST_FILLED, MOST_SETTINGS, read_written
 from app.sim.errors import Refused
 from app.sim.scenario import LARGEST, load_scenario
-from tests.growth import FREE, grows, work
+from tests.growth import FREE, SHAPES, grows, work
+from tests.sweeping import split
 
 
-@pytest.mark.slow
-def test_no_shape_of_configuration_takes_long() -> None:
-    assert not grows(read_cluster)
+@pytest.mark.ci
+@pytest.mark.parametrize("shapes", split(SHAPES, 25))
+def test_no_shape_of_configuration_takes_long(shapes: list[str]) -> None:
+    assert not grows(read_cluster, shapes)
 
 
-@pytest.mark.slow
-def test_no_shape_of_table_takes_long() -> None:
-    assert not grows(read_round_trips)
+@pytest.mark.ci
+@pytest.mark.parametrize("shapes", split(SHAPES, 25))
+def test_no_shape_of_table_takes_long(shapes: list[str]) -> None:
+    assert not grows(read_round_trips, shapes)
 
 
 @pytest.mark.parametrize(

@@ -69,14 +69,14 @@ def test_no_damage_to_an_archive_ends_in_a_traceback():
     assert outcomes["logs-damaged"]
 
 
-@pytest.mark.slow
-def test_any_excerpt_with_cut_lines_gives_a_story_or_a_refusal():
+@pytest.mark.parametrize("excerpts", sampled([30, 150], 1))
+def test_any_excerpt_with_cut_lines_gives_a_story_or_a_refusal(excerpts):
     chance, outcomes = random.Random(2), Counter()
     clusters = [
         ETCD,
         *(read_cluster(CLUSTERS / name) for name in ("etcd34-crash", "consul17-crash", "zk38-crash")),
     ]
-    for _ in range(150):
+    for _ in range(excerpts):
         lines = chance.choice([*chance.choice(clusters).values()]).splitlines()
         start = chance.randrange(len(lines))
         excerpt = "\n".join(line[: chance.choice([None, None, 130])] for line in lines[start : start + 30])

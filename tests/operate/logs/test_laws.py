@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-import pytest
+from pathlib import Path
 
 from app.operate.logs.story import Story
 from app.operate.logs.wording import write_sentence
 from tests.operate.logs.judging import CLUSTERS, read_cluster, tell_files
 from tests.operate.logs.wrappings import plain_files
+from tests.sweeping import for_each
 
 LEADS = "2026-01-01 10:00:0{second}.000000 I | raft: aaaaaaa{server} became leader at term {term}\n"
 VOTES = (
@@ -54,9 +55,8 @@ def test_terms_that_begin_anew_are_another_clusters() -> None:
     assert not story.laws
 
 
-@pytest.mark.slow
-def test_in_real_clusters_the_rules_held() -> None:
-    for folder in sorted(path for path in CLUSTERS.iterdir() if path.is_dir()):
-        story = tell_files(plain_files(read_cluster(folder)))
-        assert story.laws["leaders"]
-        assert not [said for said in story.sentences if said.key.startswith("logs.law.")], folder.name
+@for_each("folder", sorted(path for path in CLUSTERS.iterdir() if path.is_dir()), sample=6)
+def test_in_real_clusters_the_rules_held(folder: Path) -> None:
+    story = tell_files(plain_files(read_cluster(folder)))
+    assert story.laws["leaders"]
+    assert not [said for said in story.sentences if said.key.startswith("logs.law.")]

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import json
-import subprocess
 import time
 import urllib.request
 from collections.abc import Iterator
@@ -12,7 +11,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-from tests.processes import port_of, process
+from tests.forked import start_server
 from tests.serving import PATIENCE
 
 STUDENTS = 500
@@ -20,16 +19,15 @@ CLICKS = 40
 
 
 @contextmanager
-def a_server(file: Path, port: int = 0) -> Iterator[tuple[subprocess.Popen[str], int]]:
-    limits = {
-        "QUORUMSCOPE_PORT": str(port),
-        "QUORUMSCOPE_ZOOKEEPER": "false",
-        "QUORUMSCOPE_DATABASE": str(file),
-    }
-    with process("app", "serve", **limits) as server:
-        assert server.stdout is not None
-        with server.stdout:
-            yield server, port_of(server)
+def a_server(file: Path, port: int = 0) -> Iterator[tuple[Any, int]]:
+    server = start_server(PORT=str(port), ZOOKEEPER="false", DATABASE=str(file))
+    assert server.stdout is not None
+    with server.stdout:
+        try:
+            yield server, int(server.stdout.readline().rpartition(":")[2])
+        finally:
+            server.terminate()
+            server.wait(PATIENCE)
 
 
 def open_class(port: int) -> tuple[dict[str, Any], str]:

@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 
-from app.settings import Settings
 from app.teach.classes import session
 from tests.serving import Served, serving, wait_until
 from tests.teach.classes.held import Class
@@ -18,7 +17,6 @@ EXPORTS = ("answers.csv", "students.csv?lang=zh", "answers.json", "class.xlsx", 
 
 @pytest.fixture(autouse=True)
 def _no_two_facts_in_one_second(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(Settings, "prepares", False)
     monkeypatch.setattr(
         session, "wall_milliseconds", itertools.count(session.wall_milliseconds(), 7_000).__next__
     )
@@ -65,9 +63,9 @@ def as_if_killed(file: Path) -> str:
     [
         ("sqlite", "running"),
         ("sqlite", "ended"),
-        pytest.param("sqlite", "homework", marks=pytest.mark.slow),
-        pytest.param("postgresql", "running", marks=pytest.mark.slow),
-        pytest.param("postgresql", "homework", marks=pytest.mark.slow),
+        ("sqlite", "homework"),
+        ("postgresql", "running"),
+        ("postgresql", "homework"),
     ],
 )
 def test_exports_are_the_same_after_a_kill_and_after_an_orderly_restart(

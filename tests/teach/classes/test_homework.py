@@ -48,7 +48,7 @@ def test_a_skill_is_complete_when_a_first_day_of_practice_alone_would_be_done(sk
     assert len({it.fingerprint for it in attempts}) == len(attempts) > 5
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 @for_each("skill", KINDS, sample=2)
 def test_a_student_who_keeps_a_misconception_does_not_complete_the_skill(skill: str) -> None:
     task = SkillTask.named(skill)

@@ -88,12 +88,12 @@ def kill_while_students_answer(folder: Path, students: int, kills: int) -> Crowd
     return crowd
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_no_acknowledged_answer_is_lost_when_the_server_is_killed(tmp_path: Path) -> None:
     assert len(kill_while_students_answer(tmp_path, students=20, kills=1).acknowledged) >= 40
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_homework_moves_to_postgresql_and_any_server_answers_for_it(
     tmp_path: Path, postgresql: Postgresql
 ) -> None:

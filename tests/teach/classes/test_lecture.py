@@ -162,7 +162,7 @@ console.log(JSON.stringify(lessons.map(steps => steps
 """
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_a_class_has_the_beats_of_a_reader_and_every_solution_meets_its_goal():
     runs = [SHELF.run(it.name) for it in SHELF.course()]
     lessons = [lesson_as_json(it)["steps"] for it in runs]

@@ -338,7 +338,7 @@ def test_a_plan_starts_its_round_once_and_names_a_wrong_part(served):
     assert (len(state.questions), state.question.planned, state.shows_cluster) == (1, True, False)
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_no_acknowledged_answer_is_lost_when_the_server_is_killed(tmp_path):
     acknowledged = {}
 
@@ -426,7 +426,7 @@ def test_only_the_lead_gets_the_sheet_and_the_wrong_rule_of_a_student(practising
     ]
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_typed_answers_are_counted_in_one_spelling_after_the_reveal(practising):
     class_ = practising("Ada", "Bo", "Cy")
     class_.start(skill="cut")

@@ -12,7 +12,7 @@ from tests.teach.classes.crowd import a_server, held, open_class
 COUNT = 60
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_a_storm_loses_nothing(tmp_path: Path) -> None:
     """All join and answer, half come back at once, the lead disappears."""
     with a_server(tmp_path / "db") as (_, port):

@@ -12,7 +12,7 @@ from tests.teach.classes.whole_plan import whole
 COUNT = 12
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_nothing_that_was_acknowledged_in_a_whole_plan_is_lost(tmp_path: Path) -> None:
     """The server is killed while they answer, a phone sleeps, the lead comes back."""
     found = asyncio.run(whole(tmp_path / "db", COUNT))

@@ -6,7 +6,6 @@ import sys
 from contextlib import suppress
 
 import httpx
-import pytest
 
 from app.teach.classes.state import DAY
 from app.teach.courses import deleting
@@ -70,7 +69,6 @@ def test_a_course_and_its_classes_stay_until_ninety_days_after_its_end(served):
         get(term.teacher, f"classes/{held}/answers.json", status)
 
 
-@pytest.mark.slow
 def test_the_operator_issues_a_new_link(tmp_path):
     file = str(tmp_path / "q.db")
     with serving(database=file, live=False) as served:
@@ -105,7 +103,6 @@ async def answer_until_killed(server, path, browsers, acknowledged):
     await asyncio.gather(*(study(id, browser) for id, browser in browsers.items()))
 
 
-@pytest.mark.slow
 def test_no_acknowledged_attempt_is_lost_when_the_server_is_killed(tmp_path):
     acknowledged = set()
     with process(tmp_path) as server:
@@ -125,7 +122,6 @@ def test_no_acknowledged_attempt_is_lost_when_the_server_is_killed(tmp_path):
     assert [row["attended"] for row in exported["marks"]["students"]] == [[True]] * 20
 
 
-@pytest.mark.slow
 def test_a_term_and_its_changes_are_there_after_a_kill(tmp_path):
     with process(tmp_path) as server:
         term = Term.from_file(server, "consensus")
@@ -141,7 +137,6 @@ def test_a_term_and_its_changes_are_there_after_a_kill(tmp_path):
         assert Term(server, term.teacher, made=copy).get("/file") == before[1]
 
 
-@pytest.mark.slow
 def test_a_course_moves_to_postgresql_and_any_server_answers_for_it(tmp_path, postgresql, monkeypatch):
     monkeypatch.setattr(deleting, "CHECK_SECONDS", 0.2)
     file, database = str(tmp_path / "q.db"), postgresql.new_database()

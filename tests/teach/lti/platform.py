@@ -13,12 +13,14 @@ from html import escape
 from http.server import BaseHTTPRequestHandler
 from pathlib import Path
 from typing import Any
+from unittest.mock import patch
 from urllib.parse import parse_qsl, urlsplit
 
 import httpx
 from joserfc import jwt
 from joserfc.jwk import KeySet, RSAKey
 
+from app.teach.lti.scores import Scores
 from tests.serving import PATIENCE, PlainServer
 
 CLAIM = "https://purl.imsglobal.org/spec/lti/claim/"
@@ -243,7 +245,7 @@ def running() -> Iterator[Platform]:
     platform = Platform("")
     server = PlainServer(("127.0.0.1", 0), handler(platform))
     platform.address = f"http://localhost:{server.server_port}"
-    thread = threading.Thread(target=server.serve_forever, daemon=True)
+    thread = threading.Thread(target=server.serve_forever, args=(0.02,), daemon=True)
     thread.start()
     try:
         yield platform
@@ -251,3 +253,16 @@ def running() -> Iterator[Platform]:
         server.shutdown()
         server.server_close()
         thread.join()
+
+
+@contextmanager
+def sending_every(seconds: float) -> Iterator[None]:
+    """Let servers that start meanwhile look for owed scores so often."""
+    run = Scores.run
+
+    async def run_often(scores: Scores) -> None:
+        scores.every = seconds
+        await run(scores)
+
+    with patch.object(Scores, "run", run_often):
+        yield

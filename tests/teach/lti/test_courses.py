@@ -16,7 +16,7 @@ from tests.postgresql import Postgresql
 from tests.serving import PATIENCE, Served, serving, wait_until
 from tests.teach.classes.held import Browser
 from tests.teach.courses.term import LAB, QUESTION, Pupil, Term, in_days, token_of
-from tests.teach.lti.platform import CLAIM, CLIENT, Platform, running
+from tests.teach.lti.platform import CLAIM, CLIENT, Platform, running, sending_every
 from tests.teach.lti.test_choosing import ticket
 from tests.teach.lti.test_lti import Visitor
 from tests.test_shared import servers
@@ -26,12 +26,17 @@ TABLES = ("lti_course", "lti_link", "lti_learner", "lti_mark")
 _numbers = itertools.count()
 
 
+@pytest.fixture(scope="module", autouse=True)
+def _sending_often():
+    with sending_every(0.05):
+        yield
+
+
 class Context:
     """A course on the platform, and a course here with one assignment."""
 
     def __init__(self, served: Served, platform: Platform) -> None:
         self.served, self.platform, self.id = served, platform, f"context-{next(_numbers)}"
-        served.state.lti.scores.every = 0.05
         self.term = Term(served)
         self.assignment = self.term.assign(LAB, OTHER_LAB)
         self.key = token_of(self.term.teacher.post("teacher", 200))
@@ -141,7 +146,6 @@ def test_the_platforms_marks_stay_when_choices_are_reordered(context: Context) -
     assert context.gradebook() == {"7": (1, 1)}
 
 
-@pytest.mark.slow
 def test_a_zero_is_sent_after_the_deadline(context: Context, monkeypatch: pytest.MonkeyPatch) -> None:
     context.bind().student().hand_in(context.assignment, LAB, passed=False)
     assert context.gradebook() == {}
@@ -149,7 +153,6 @@ def test_a_zero_is_sent_after_the_deadline(context: Context, monkeypatch: pytest
     assert context.gradebook() == {"7": (0, 2)}
 
 
-@pytest.mark.slow
 def test_the_same_on_two_servers(postgresql: Postgresql, tmp_path: Path) -> None:
     with running() as platform:
         settings = platform.settings(tmp_path / "platforms.toml")
@@ -158,7 +161,6 @@ def test_the_same_on_two_servers(postgresql: Postgresql, tmp_path: Path) -> None
             check_marks_follow_the_table(Context(here, platform), there)
 
 
-@pytest.mark.slow
 def test_a_deep_link_needs_the_teachers_link_once(context: Context) -> None:
     term, assignment = context.term, context.assignment
     assert context.in_frame("courses") == []
@@ -193,7 +195,6 @@ def test_a_link_leads_nowhere_from_another_course_or_by_its_address_alone(contex
     assert refused["code"] == "lti-no-context"
 
 
-@pytest.mark.slow
 def test_a_link_whose_settings_change_or_whose_assignment_goes_is_chosen_again(context: Context) -> None:
     context.bind().bind("b").student().hand_in(context.assignment, LAB, passed=True)
     assert context.gradebook() == context.gradebook("b") == {"7": (1, 2)}
@@ -205,7 +206,6 @@ def test_a_link_whose_settings_change_or_whose_assignment_goes_is_chosen_again(c
     assert context.rows("lti_link") == context.rows("lti_mark") == 0
 
 
-@pytest.mark.slow
 def test_only_the_signed_number_gives_a_row_of_the_roster(context: Context) -> None:
     term = context.bind().term
     term.post("/roster", 200, text="Name\tNumber\nLovelace, Ada\t0042\nBo\t43", save=True)
@@ -220,7 +220,6 @@ def test_only_the_signed_number_gives_a_row_of_the_roster(context: Context) -> N
     assert [it.page()["you"]["number"] for it in strangers] == ["", "42"]
 
 
-@pytest.mark.slow
 def test_a_launch_works_after_the_students_links_have_ended_and_revives_none(context: Context) -> None:
     term, before = context.bind().term, context.student()
     term.post(f"/students/{before.id}/link", 201)
@@ -230,7 +229,6 @@ def test_a_launch_works_after_the_students_links_have_ended_and_revives_none(con
     assert exported["platforms"] == [{"platform": f"{context.platform.address} {CLIENT}", "id": "7"}]
 
 
-@pytest.mark.slow
 def test_an_owed_mark_survives_a_restart(tmp_path: Path) -> None:
     with running() as platform:
         settings = {"lti": platform.settings(tmp_path / "platforms.toml"), "database": str(tmp_path / "db")}
@@ -242,6 +240,5 @@ def test_an_owed_mark_survives_a_restart(tmp_path: Path) -> None:
             context.student().hand_in(context.assignment, LAB, passed=True)
         with serving(live=False, **settings) as context.served:
             platform.tool, platform.away = context.served.address, ""
-            context.served.state.lti.scores.every = 0.05
             context.served.state.lti.scores.clock = lambda: in_days(1) / 1000
             assert context.gradebook() == {"7": (1, 2)}

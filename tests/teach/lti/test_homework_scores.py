@@ -16,17 +16,22 @@ from app.teach.classes.events import Assign
 from tests.serving import Served, wait_until
 from tests.teach.classes.homework import ELECT, QUORUM, Student, tomorrow
 from tests.teach.classes.test_keys import plan_of
-from tests.teach.lti.platform import Platform
+from tests.teach.lti.platform import Platform, sending_every
 from tests.teach.lti.test_choosing import choose, ticket
 from tests.teach.lti.test_lti import Visitor, solve
 from tests.web.test_given import bring, packed
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _sending_often():
+    with sending_every(0.05):
+        yield
 
 
 def wait_for_score(served: Served, platform: Platform, link: str, given: int, maximum: int) -> None:
     def last() -> list[tuple[int, int]]:
         return [(it["scoreGiven"], it["scoreMaximum"]) for it in platform.scores if link in it["to"]][-1:]
 
-    served.state.lti.scores.every = 0.05
     wait_until(lambda: last() == [(given, maximum)])
     platform.scores.clear()
 

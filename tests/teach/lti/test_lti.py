@@ -17,7 +17,7 @@ from app.teach.wing import WING
 from tests.postgresql import Postgresql
 from tests.serving import Served, serving, wait_until
 from tests.teach.classes.held import Browser
-from tests.teach.lti.platform import CLAIM, CLIENT, NRPS, Platform, running
+from tests.teach.lti.platform import CLAIM, CLIENT, NRPS, Platform, running, sending_every
 from tests.test_shared import servers
 
 PLAN = {
@@ -155,6 +155,7 @@ def test_a_ticket_is_for_teachers_and_only_this_server_makes_one(served: Served,
 def unused(tmp_path: Path) -> Iterator[tuple[Served, Platform]]:
     """A server without an access token, and a platform that has not been asked for anything."""
     with (
+        sending_every(0.05),
         running() as platform,
         serving(lti=platform.settings(tmp_path / "platforms.toml"), live=False) as served,
     ):
@@ -164,8 +165,7 @@ def unused(tmp_path: Path) -> Iterator[tuple[Served, Platform]]:
 
 def test_a_score_arrives_also_when_the_platform_was_away(unused: tuple[Served, Platform]) -> None:
     served, platform = unused
-    scores = served.state.lti.scores
-    scores.every, scores.again = 0.05, 100
+    served.state.lti.scores.again = 100
     teacher, student = (Visitor(served, platform, person, "g") for person in "17")
     id = teacher.open(alone=True)
     student.enter()
@@ -205,12 +205,11 @@ def test_the_lead_sees_whose_score_the_platform_refuses(served: Served, platform
 def test_any_server_answers_and_one_of_them_sends_the_score(postgresql: Postgresql, tmp_path: Path) -> None:
     file = tmp_path / "platforms.toml"
     with (
+        sending_every(0.05),
         running() as platform,
         servers(postgresql.new_database(), lti=platform.settings(file)) as (here, there),
     ):
         platform.tool = there.address
-        for server in (here, there):
-            server.state.lti.scores.every = 0.05
         id = Visitor(here, platform, "1", "h").open(alone=True)
         student = Visitor(there, platform, "8", "h")
         launched = student.launch()

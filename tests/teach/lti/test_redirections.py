@@ -35,7 +35,7 @@ class Leads(BaseHTTPRequestHandler):
 def leading() -> Iterator[str]:
     Leads.came = []
     server = PlainServer(("127.0.0.1", 0), Leads)
-    thread = threading.Thread(target=server.serve_forever, daemon=True)
+    thread = threading.Thread(target=server.serve_forever, args=(0.02,), daemon=True)
     thread.start()
     yield f"http://127.0.0.1:{server.server_port}/away"
     server.shutdown()
