@@ -3,7 +3,7 @@
 import {Element, HTMLCanvasElement, HTMLDialogElement, HTMLElement, OffscreenCanvas, SVGElement} from 'happy-dom';
 import {tabStops} from './input.js';
 import {topLayer} from './selectors.js';
-import {isRendered, isVisible} from './styles.js';
+import {forgetStyles, isRendered, isVisible} from './styles.js';
 
 export const define = (target, values) => {
   for (const [name, value] of Object.entries(values))
@@ -40,9 +40,11 @@ define(Element.prototype, {
   },
   showPopover() {
     topLayer.add(this);
+    forgetStyles();
   },
   hidePopover() {
     topLayer.delete(this);
+    forgetStyles();
   },
   animate: () => ({
     cancel: nothing,
@@ -61,6 +63,7 @@ for (const {prototype} of [HTMLElement, SVGElement]) {
   define(prototype, {
     focus() {
       if (isVisible(this)) focus.call(this);
+      forgetStyles();
     },
   });
 }

@@ -1,6 +1,6 @@
 /** The browser's cache of scripts, sheets and texts, which all pages of this process share, and a page's modules. */
 
-import {SourceTextModule} from 'node:vm';
+import {SourceTextModule, runInThisContext} from 'node:vm';
 import {addressOf} from './window.js';
 
 /** @type {Map<string, PromiseWithResolvers<string>>} */
@@ -18,12 +18,23 @@ export function receive(texts) {
   for (const [address, text] of Object.entries(texts)) files.get(address).resolve(text);
 }
 
+/** A bundle imports and exports nothing, so it can be a function. Node then compiles it once for all pages, and frees what a page
+ * has made, which it does not do for a module. @type {Map<string, (load: Function) => Promise<void>>} */
+const bundles = new Map();
+const isBundle = (url, text) => url.includes('/bundles/') && !text.startsWith('import');
+
+function asFunction(url, text) {
+  const body = text.replaceAll('import.meta.url', JSON.stringify(url)).replace(/(?<![\w.$])import\(/g, '$$load(');
+  return runInThisContext(`async $load => {'use strict';${body}\n}`, url);
+}
+
 export class Modules {
   /** @param {import('./window.js').PageWindow} window */
   constructor(window) {
     this.window = window;
     /** @type {Map<string, Promise<SourceTextModule>>} */ this.known = new Map();
     this.linked = Promise.resolve();
+    /** @type {Map<string, Promise<void>>} */ this.begun = new Map();
   }
 
   compile(url) {
@@ -36,7 +47,14 @@ export class Modules {
   }
 
   async import(url) {
-    if (!this.known.has(url)) await this.window.nextFrame();
+    if (!this.known.has(url) && !this.begun.has(url)) await this.window.nextFrame();
+    const text = await file(addressOf(url));
+    if (!isBundle(url, text)) return (await this.evaluate(url)).namespace;
+    const bundle = bundles.getOrInsertComputed(url, () => asFunction(url, text));
+    return this.begun.getOrInsertComputed(url, () => bundle(name => this.import(new URL(name, url).href)));
+  }
+
+  async evaluate(url) {
     const module = await this.compile(url);
     const link = () =>
       module.status === 'unlinked' && module.link((name, from) => this.compile(new URL(name, from.identifier).href));

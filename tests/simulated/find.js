@@ -1,8 +1,8 @@
 /** Finds the elements of a locator, and reads them. locator.py sends its steps. */
 
 import {computeAccessibleDescription, computeAccessibleName, getRole} from 'dom-accessibility-api';
-import {childrenOf, descendants, matcher, nodesOf, pseudos} from './selectors.js';
-import {atOneMoment, computedStyle, displayOf, isFoldedIn, isRendered, isUnseen, isVisible} from './styles.js';
+import {childrenOf, descendants, matcher, mayMatch, nodesOf, pseudos} from './selectors.js';
+import {computedStyle, displayOf, forgetStyles, isFoldedIn, isRendered, isUnseen, isVisible} from './styles.js';
 
 const tidy = text => text.replace(/\s+/g, ' ').trim();
 const UNREAD = new Set(['script', 'style', 'head', 'noscript', 'template']);
@@ -46,7 +46,9 @@ const inOrder = found => descendants(document).filter(el => found.has(el));
 const isRelative = selector => /^\s*>|:scope/.test(selector);
 
 const STEPS = {
-  css: inside((scope, selector) => descendants(scope).filter(matcher(selector, isRelative(selector) ? scope : undefined))),
+  css: inside((scope, selector) =>
+    mayMatch(selector) ? descendants(scope).filter(matcher(selector, isRelative(selector) ? scope : undefined)) : [],
+  ),
   parent: inside(scope => [scope.parentElement]),
   text: inside((scope, pattern) => withText(scope, tester(pattern))),
   label: inside((scope, pattern) => descendants(scope).filter(el => labelsOf(el).map(tidy).some(tester(pattern)))),
@@ -66,7 +68,10 @@ const STEPS = {
 const follow = (steps, root = document) => steps.reduce((found, [kind, ...given]) => STEPS[kind](found, ...given), [root]);
 
 /** @returns {Element[]} */
-export const find = steps => atOneMoment(() => follow(steps));
+export function find(steps) {
+  forgetStyles(); // a state such as `:checked` changes no attribute
+  return follow(steps);
+}
 
 /** What a sighted person can read. */
 function visibleText(el) {
@@ -107,4 +112,4 @@ const FACTS = {
 };
 
 /** @param {keyof FACTS} fact @returns {any[]} that fact of each element */
-export const read = (steps, fact, ...given) => atOneMoment(() => follow(steps).map(el => FACTS[fact](el, ...given)));
+export const read = (steps, fact, ...given) => find(steps).map(el => FACTS[fact](el, ...given));

@@ -2,7 +2,7 @@
 
 import {find, isEnabled} from './find.js';
 import {matcher, pointer} from './selectors.js';
-import {atOneMoment, isVisible} from './styles.js';
+import {forgetStyles, isVisible} from './styles.js';
 
 const BUTTONS = 'button, summary, a[href], input:is([type=checkbox], [type=radio], [type=submit])';
 const FOCUSABLE = `${BUTTONS}, input, select, textarea, [tabindex]`;
@@ -11,6 +11,7 @@ const FIELDS = 'textarea, input:not([type=checkbox], [type=radio], [type=submit]
 function fire(el, kind, type, how = {}) {
   const event = new kind(type, {bubbles: true, cancelable: true, composed: true, ...how});
   Object.defineProperty(event, 'timeStamp', {value: performance.now()});
+  forgetStyles();
   return el.dispatchEvent(event);
 }
 
@@ -20,7 +21,7 @@ const isInert = el => Boolean(el.closest('[inert]')) || modal()?.contains(el) ==
 /** What Tab goes through. */
 export function tabStops(within = modal() ?? document) {
   const isStop = el => el.getAttribute('tabindex') !== '-1' && !el.disabled && isVisible(el) && !el.closest('[inert]');
-  return atOneMoment(() => [...within.querySelectorAll('*')].filter(matcher(FOCUSABLE)).filter(isStop));
+  return within.querySelectorAll(FOCUSABLE).filter(isStop);
 }
 
 /** Where in its picture a shape is drawn. A picture finds the server that was touched by these coordinates. */

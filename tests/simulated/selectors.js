@@ -1,6 +1,7 @@
 /** CSS selectors, with the states that happy-dom's own engine lacks. Pages, styles and locators share them. */
 
 import {compile} from 'css-select';
+import {parse} from 'css-what';
 import {PropertySymbol} from 'happy-dom';
 
 export const childrenOf = parent => parent[PropertySymbol.elementArray];
@@ -24,13 +25,13 @@ export function firstDescendant(parent, matches) {
 }
 
 const adapter = {
-  isTag: node => node.nodeType === 1,
+  isTag: node => node[PropertySymbol.nodeType] === 1,
   getAttributeValue: (el, name) => el.getAttribute(name) ?? undefined,
   hasAttrib: (el, name) => el.hasAttribute(name),
-  getChildren: nodesOf,
-  getName: el => el.localName.toLowerCase(),
-  getParent: node => node.parentNode,
-  getSiblings: node => (node.parentNode ? nodesOf(node.parentNode) : [node]),
+  getChildren: childrenOf,
+  getName: el => el[PropertySymbol.localName].toLowerCase(),
+  getParent: node => node[PropertySymbol.parentNode],
+  getSiblings: node => (node.parentNode ? childrenOf(node.parentNode) : [node]),
   prevElementSibling: node => node.previousElementSibling,
   getText: node => (node.nodeType === 8 ? '' : node.textContent),
   removeSubsets: nodes => nodes,
@@ -57,11 +58,29 @@ export const pseudos = {
   open: '[open]',
   modal: el => el.open === true && topLayer.has(el),
   'popover-open': el => el.hasAttribute('popover') && topLayer.has(el),
+  empty: el => !childrenOf(el).length && !el.textContent,
   fullscreen: ':not(*)',
 };
 
 const OPTIONS = {adapter, pseudos, cacheResults: false, lowerCaseAttributeNames: false};
 const compiled = new Map();
+
+/** Every class that an element of this page has had. */
+export const classesSeen = new Set();
+const neededBy = new Map();
+
+/** @param {import('css-what').Selector[]} parts @returns {string[]} the classes without which nothing matches */
+const classesIn = parts =>
+  parts.flatMap(({name, action, value, data}) => {
+    if (name === 'class' && action === 'element') return [value];
+    return ['has', 'is'].includes(name) && data?.length === 1 ? classesIn(data[0]) : [];
+  });
+
+/** False for the many selectors that are about other pages. That spares a search through the whole document. */
+export const mayMatch = selector =>
+  neededBy
+    .getOrInsertComputed(selector, () => parse(selector).map(classesIn))
+    .some(needed => needed.every(name => classesSeen.has(name)));
 
 /** @param {string} selector @param {Element} [scope] @returns {(el: Element) => boolean} */
 export const matcher = (selector, scope) =>

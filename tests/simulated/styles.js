@@ -3,7 +3,7 @@
 import {parse as parseSelector} from 'css-what';
 import {parse as parseSheet} from 'postcss';
 import {holds} from './media.js';
-import {matcher} from './selectors.js';
+import {descendants, matcher, mayMatch} from './selectors.js';
 
 const INITIAL = {display: 'inline', visibility: 'inherit', opacity: '1', 'clip-path': 'none'};
 const BROWSERS_OWN = `
@@ -72,6 +72,7 @@ export function applySheets(sheets, device) {
   const isMet = query => answers.getOrInsertComputed(query, () => holds(query, device));
   const rules = [BROWSERS_OWN, ...sheets].flatMap(text => parsed.getOrInsertComputed(text, () => rulesOf(text)));
   const inForce = rules.filter(it => it.queries.every(isMet)).map((it, order) => ({...it, rank: it.rank + order / 1e5}));
+  forgetStyles();
   [filed, filedFor] = [Map.groupBy(inForce, it => it.key), given];
 }
 
@@ -82,25 +83,21 @@ function specified(el, prop) {
   const classes = el.getAttribute('class')?.split(' ') ?? [];
   for (const key of ['*', el.localName, ...classes.map(name => `.${name}`)])
     for (const rule of filed.get(key) ?? [])
-      if (rule.prop === prop && rule.rank > best.rank && matcher(rule.selector)(el)) best = rule;
+      if (rule.prop === prop && rule.rank > best.rank && mayMatch(rule.selector) && matcher(rule.selector)(el)) best = rule;
   return best.value.trim();
 }
 
-/** Answers that hold while `atOneMoment` runs. @type {Map<Function, Map<Element, any>>|null} */
-let known = null;
+/** What has been computed since the page last changed, by element. @type {Map<Element, Map<Function, any>>} */
+const known = new Map();
 
-/** Runs work that changes nothing in the page, and so computes each element's style once. */
-export function atOneMoment(work) {
-  known = new Map();
-  try {
-    return work();
-  } finally {
-    known = null;
-  }
+/** @param {Element} [el] if only its own style has changed */
+export function forgetStyles(el) {
+  if (!known.size) return;
+  if (!el) known.clear();
+  else if (known.has(el)) for (const it of descendants(el, [el])) known.delete(it);
 }
 
-const remembered = compute => el =>
-  known ? known.getOrInsertComputed(compute, () => new Map()).getOrInsertComputed(el, compute) : compute(el);
+const remembered = compute => el => known.getOrInsertComputed(el, () => new Map()).getOrInsertComputed(compute, () => compute(el));
 const parentOf = el => el.parentElement ?? el.parentNode?.host;
 
 export const displayOf = remembered(el => specified(el, 'display'));

@@ -6,6 +6,7 @@ import {Surroundings} from '../visitors/surroundings.js';
 import {brush, define, nothing} from './elements.js';
 import {mediaOf} from './media.js';
 import {follow, placeOf, send} from './place.js';
+import {classesSeen} from './selectors.js';
 import './shortcuts.js';
 import {computedStyle} from './styles.js';
 
@@ -87,6 +88,7 @@ export class PageWindow {
       fonts: {ready: Promise.resolve(), load: async () => [], addEventListener() {}},
       getAnimations: () => [],
     });
+    classesSeen.clear();
     document.write(html);
   }
 
