@@ -28,6 +28,19 @@ Object.defineProperty(HTMLElement.prototype, 'offsetParent', {
   },
 });
 
+for (const name of ['ariaBusy', 'ariaDisabled', 'ariaLabel', 'ariaPressed']) {
+  const attribute = name.replace('aria', 'aria-').toLowerCase();
+  Object.defineProperty(Element.prototype, name, {
+    get() {
+      return this.getAttribute(attribute);
+    },
+    set(value) {
+      if (value === null) this.removeAttribute(attribute);
+      else this.setAttribute(attribute, value);
+    },
+  });
+}
+
 define(Element.prototype, {
   getBoundingClientRect() {
     return new DOMRect(0, 0, ...sizeOf(this));

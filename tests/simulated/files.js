@@ -13,13 +13,18 @@ export function file(address) {
   return files.getOrInsertComputed(address, () => Promise.withResolvers()).promise;
 }
 
+/** Custom protocols bring texts and lenses whose addresses have no version, so each page asks for these again. */
+export function revalidate() {
+  for (const address of files.keys()) if (/^\/i18n\/\w+\.json|\/js\/lenses\/[^/]+\.js$/.test(address)) files.delete(address);
+}
+
 /** @param {Record<string, string>} texts by their address */
 export function receive(texts) {
   for (const [address, text] of Object.entries(texts)) files.get(address).resolve(text);
 }
 
 /** A bundle imports and exports nothing, so it can be a function. Node then compiles it once for all pages, and frees what a page
- * has made, which it does not do for a module. @type {Map<string, (load: Function) => Promise<void>>} */
+ * has made, which it does not do for a module. By address and text. @type {Map<string, Map<string, Function>>} */
 const bundles = new Map();
 const isBundle = (url, text) => url.includes('/bundles/') && !text.startsWith('import');
 
@@ -50,7 +55,7 @@ export class Modules {
     if (!this.known.has(url) && !this.begun.has(url)) await this.window.nextFrame();
     const text = await file(addressOf(url));
     if (!isBundle(url, text)) return (await this.evaluate(url)).namespace;
-    const bundle = bundles.getOrInsertComputed(url, () => asFunction(url, text));
+    const bundle = bundles.getOrInsertComputed(url, () => new Map()).getOrInsertComputed(text, () => asFunction(url, text));
     return this.begun.getOrInsertComputed(url, () => bundle(name => this.import(new URL(name, url).href)));
   }
 

@@ -18,7 +18,10 @@ Object.assign(pseudos, {visible: el => isVisible(el), 'has-text': hasWords});
 const NAMING = {getComputedStyle: computedStyle, computedStyleSupportsPseudoElements: false};
 const nameOf = el => tidy(computeAccessibleName(el, {...NAMING, hidden: !isVisible(el)}));
 const isExposed = el => isVisible(el) && !el.closest('[aria-hidden=true]');
-const roleOf = el => (el.localName === 'summary' ? el.getAttribute('role') : getRole(el));
+function roleOf(el) {
+  if (el.localName === 'summary') return el.getAttribute('role');
+  return el.localName === 'th' && el.getAttribute('scope') === 'row' ? 'rowheader' : getRole(el);
+}
 
 function labelsOf(el) {
   const ids = el.getAttribute('aria-labelledby');

@@ -49,10 +49,11 @@ function hover(el) {
 }
 
 /** @param {Element} aimed in a picture, its disc gets the click */
-export function click(aimed, {count = 1, isRight = false, pointerType = 'mouse', ...keys} = {}) {
-  const el = (aimed.closest('svg') && aimed.querySelector('.body')) || aimed;
+export function click(aimed, {count = 1, isRight = false, pointerType = 'mouse', successor, ...keys} = {}) {
+  let el = (aimed.closest('svg') && aimed.querySelector('.body')) || aimed;
   const [clientX, clientY] = centreOf(el);
   for (let detail = 1; detail <= count; detail++) {
+    if (!el.isConnected) el = successor?.() ?? document.body; // what has come under the pointer
     const how = {clientX, clientY, detail, button: isRight ? 2 : 0, isPrimary: true, pointerType, ...keys};
     fire(el, PointerEvent, 'pointerdown', how);
     if (fire(el, MouseEvent, 'mousedown', how)) focusNear(el);
@@ -73,8 +74,8 @@ function focusNear(el) {
 const edited = new WeakSet();
 const commit = field => edited.delete(field) && fire(field, Event, 'change');
 
-function edit(field, value, inputType, caret = value.length) {
-  if (field.readOnly || !fire(field, InputEvent, 'beforeinput', {inputType})) return;
+function edit(field, value, inputType, caret = value.length, data = '') {
+  if (field.readOnly || !fire(field, InputEvent, 'beforeinput', {inputType, data})) return;
   field.value = field.maxLength > 0 ? value.slice(0, field.maxLength) : value;
   if (field.selectionStart !== null) field.setSelectionRange(caret, caret);
   edited.add(field);
@@ -87,7 +88,7 @@ function insert(field, text, inputType = 'insertText', erased = 0) {
   const {value} = field;
   const [start, end] = [field.selectionStart ?? value.length, field.selectionEnd ?? value.length];
   const before = value.slice(0, start === end ? Math.max(0, start - erased) : start) + text;
-  if (before + value.slice(end) !== value) edit(field, before + value.slice(end), inputType, before.length);
+  if (before + value.slice(end) !== value) edit(field, before + value.slice(end), inputType, before.length, text);
 }
 
 function choose(control, changes) {
@@ -108,9 +109,12 @@ function submit(field) {
   else field.form?.requestSubmit();
 }
 
+const moveCaret = (field, at) => field.selectionStart !== null && field.setSelectionRange(at, at);
+
 function keyInField(field, {key, ctrlKey, altKey}) {
   if (key === 'Enter') return field.localName === 'textarea' ? insert(field, '\n', 'insertLineBreak') : submit(field);
   if (key === 'Backspace') return insert(field, '', 'deleteContentBackward', 1);
+  if (key === 'Home' || key === 'End') return moveCaret(field, key === 'End' ? field.value.length : 0);
   if (ctrlKey) return key.toLowerCase() === 'a' && field.select();
   if (key.length === 1 && !altKey) return insert(field, key);
 }
@@ -190,6 +194,7 @@ function obstacleOf(el) {
 export function act(steps, action, isForced, ...given) {
   const found = find(steps);
   if (found.length !== 1) return `${found.length} elements match`;
+  if (action === 'click') given[0].successor = () => find(steps)[0];
   const refusal = (!isForced && obstacleOf(found[0])) || ACTIONS[action](found[0], ...given);
   return typeof refusal === 'string' ? refusal : '';
 }

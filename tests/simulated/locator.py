@@ -27,7 +27,7 @@ def _step(part: str) -> list:
     match part.partition("="):
         case "nth", _, index:
             return ["nth", int(index)]
-        case "text", _, words:
+        case "text", "=", words:
             return ["text", _pattern(words.strip("\"'"), exact=words[0] in "\"'")]
     return ["parent"] if part == ".." else ["css", part]
 

@@ -60,10 +60,14 @@ export const pseudos = {
   'popover-open': el => el.hasAttribute('popover') && topLayer.has(el),
   empty: el => !childrenOf(el).length && !el.textContent,
   fullscreen: ':not(*)',
+  'own-is': (el, selector) => matcher(selector)(el),
+  'own-not': (el, selector) => !matcher(selector)(el),
 };
 
 const OPTIONS = {adapter, pseudos, cacheResults: false, lowerCaseAttributeNames: false};
 const compiled = new Map();
+/** In `:has(+ a:not(b))`, css-select would take `b` for a relative selector too. */
+const mended = selector => (selector.includes(':has(') ? selector.replace(/:(is|not)\(/g, ':own-$1(') : selector);
 
 /** Every class that an element of this page has had. */
 export const classesSeen = new Set();
@@ -84,4 +88,4 @@ export const mayMatch = selector =>
 
 /** @param {string} selector @param {Element} [scope] @returns {(el: Element) => boolean} */
 export const matcher = (selector, scope) =>
-  scope ? compile(selector, OPTIONS, scope) : compiled.getOrInsertComputed(selector, () => compile(selector, OPTIONS));
+  scope ? compile(selector, OPTIONS, scope) : compiled.getOrInsertComputed(selector, () => compile(mended(selector), OPTIONS));

@@ -8,6 +8,7 @@ import sys
 import time
 from collections.abc import Iterator
 from contextlib import AsyncExitStack, ExitStack, contextmanager
+from copy import copy
 from types import SimpleNamespace
 from unittest.mock import patch
 
@@ -88,6 +89,12 @@ class Server:
 
     def stop(self) -> None:
         self.run(self._life.aclose())
+
+    def kill(self) -> None:
+        """Stop, and lose what was not on the disk before."""
+        disk = copy(self._disk)
+        self.stop()
+        self._disk = disk
 
     def advance(self, seconds: float) -> None:
         """What it sends meanwhile is on its way from the beginning of that time."""

@@ -49,6 +49,7 @@ for (const {prototype} of [Element, Document, DocumentFragment])
       return mayMatch(selector) ? firstDescendant(this, within(this, selector)) : null;
     },
     querySelectorAll(selector) {
-      return mayMatch(selector) ? descendants(this).filter(within(this, selector)) : [];
+      const found = mayMatch(selector) ? descendants(this).filter(within(this, selector)) : [];
+      return Object.defineProperty(found, PropertySymbol.items, {value: found}); // happy-dom's `labels` reads it
     },
   });

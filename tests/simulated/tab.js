@@ -6,7 +6,7 @@
 import {createInterface} from 'node:readline';
 import {format} from 'node:util';
 import {runInThisContext} from 'node:vm';
-import {Modules, file, receive, wanted} from './files.js';
+import {Modules, file, receive, revalidate, wanted} from './files.js';
 import {applySheets} from './styles.js';
 import {ORIGIN, PageWindow, addressOf} from './window.js';
 
@@ -88,11 +88,15 @@ export class Tab {
     this.told.push(what);
   }
 
-  async load({url, html, script}) {
+  async load({url, html, script, way}) {
     this.channels.clear();
+    revalidate();
     this.window = new PageWindow(this, new URL(url, ORIGIN).href, html);
     const modules = new Modules(this.window);
     globalThis.importModule = path => modules.import(new URL(path, location.href).href);
+    const fetched = () => [...modules.known.keys(), ...modules.begun.keys()].map(name => ({name}));
+    const entries = {navigation: () => [{type: way}], resource: fetched};
+    performance.getEntriesByType = kind => entries[kind]?.() ?? [];
     runInThisContext(script);
     await this.settle();
     for (const el of document.querySelectorAll('script[src]')) {

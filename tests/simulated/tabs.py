@@ -49,6 +49,8 @@ class Tab:
         self.inbox: list[Packet] = []
         self._overheard: list[list] = []
         self._earlier: list[str] = []
+        self._way = "navigate"
+        """How it comes to its next page, as the page's navigation timing says."""
         self._device = DEVICE | {"size": size, "locale": self.profile.locale} | device
         self._browser = world.add(self)
 
@@ -59,6 +61,7 @@ class Tab:
 
     def load_again(self) -> None:
         """The time until the page has come is left out, so the old one shows nothing more."""
+        self._way = "reload"
         self._load(self.url, self.link.ask_at_once("GET", _address_of(self.url)).text)
 
     def call(self, *call: Any, settles: bool = False, **more: Any) -> Any:
@@ -115,7 +118,8 @@ class Tab:
     def _load(self, url: str, html: str) -> None:
         self.leave()
         start = {"device": self._device, "stored": self.profile.stored, "now": 1000 * self.world.server.now}
-        page = {"url": url, "html": html, "script": self.script}
+        page = {"url": url, "html": html, "script": self.script, "way": self._way}
+        self._way = "navigate"
         self.call("tab", "load", page, start=None if self.loads else start)
         self.loads += 1
         self.draw()
@@ -127,6 +131,7 @@ class Tab:
             case "replace", [url]:
                 self._replace(url)
             case "back", _:
+                self._way = "back_forward"
                 self._replace(self._earlier.pop())
             case "download", [name, content]:
                 self.downloads.append((name, b64decode(content)))
@@ -163,10 +168,10 @@ class World:
         self._opened += 1
         return self._browsers.take(self._opened)
 
-    def restart_server(self) -> None:
+    def restart_server(self, is_killed: bool = False) -> None:
         for tab in self.tabs:
             tab.link.lose(0)
-        self.server.stop()
+        (self.server.kill if is_killed else self.server.stop)()
         self.server.start()
         self.server.down_until = self.server.now + RESTART_SECONDS
 

@@ -30,6 +30,12 @@ for (const name of [
 ])
   KEPT.delete(name);
 
+class SimulatedDate extends Date {
+  constructor(...given) {
+    super(...(given.length ? given : [Date.now()]));
+  }
+}
+
 /** @param {URL|string} url @returns {string} as the server is asked for it */
 export const addressOf = url => {
   const {pathname, search} = new URL(url, location.href);
@@ -56,6 +62,7 @@ export class PageWindow {
     const around = (this.around = new Surroundings(''));
     document.addEventListener = addListener;
     this.media = mediaOf(device);
+    globalThis.Date = SimulatedDate;
     Date.now = () => EPOCH_MS + now + around.clock.now;
     define(globalThis, {
       ...timersOf(around.clock),
@@ -236,10 +243,16 @@ const STAND_INS = {
     }
     close() {}
   },
+  /** It never answers. */
+  Worker: class extends EventTarget {
+    postMessage() {}
+    terminate() {}
+  },
   Path2D: function () {
     return brush();
   },
   getComputedStyle: computedStyle,
+  visualViewport: null,
   print: nothing,
   scrollTo: nothing,
   scrollBy: nothing,
