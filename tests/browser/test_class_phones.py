@@ -1,61 +1,128 @@
-"""A phone in a lecture: it sleeps, and what is typed on it waits for the lead."""
+"""A student's phone keeps the question, its picture and its buttons in sight."""
 
+import pytest
 from playwright.sync_api import expect
 
-from app.teach.classes.events import LEAD, Answer, Ask, End, Reveal, Share, Write
-from app.texts import full_catalogue
-from tests.people.held import on_plan, on_room
+from app.teach.classes.events import LEAD, Ask
+from app.teach.classes.wording import Wording
+from tests.browser.pages import barriers, dress
+from tests.browser.sizes import PHONE, SMALL_PHONE, viewport
+from tests.people.desk import (
+    answer_practice,
+    button,
+    go_on,
+    press,
+    reveal,
+)
+from tests.people.held import begun, crash, on_plan
+from tests.people.lectures import (
+    LAPTOP_MAGNIFIED,
+    QUESTION,
+    steps,
+)
+from tests.people.rooms import Room
 
-TEXTS = full_catalogue("en")
-SLEEPY = """{
-  const sockets = [];
-  window.WebSocket = class extends WebSocket { constructor(url) { super(url); sockets.push(this); } };
-  window.sleep = () => sockets.forEach(it => (it.onmessage = it.onclose = it.send = it.close = () => {}));
-}"""
+LINES = "el => Math.round(el.offsetHeight / parseFloat(getComputedStyle(el).lineHeight))"
+LONG = (
+    "3PC: n1 is down. preCommit reaches every participant. How will this transfer end for the participants, "
+    "if they decide alone after a time-out? Assume no further repair or retry."
+)
+SEEN = """() => document.querySelector('.k-challenge > p').getBoundingClientRect().bottom
+    <= document.querySelector('.k-bar-bottom').getBoundingClientRect().top"""
+FAILS_ONCE = "() => { const real = fetch; fetch = () => (fetch = real, Promise.reject(new TypeError())); }"
 
 
-def test_a_phone_that_has_slept_catches_up(open_page, served):
-    slides = ({"kind": "slide", "minutes": 1, "text": {"en": f"# {it}"}} for it in ("Before", "After"))
-    held = on_plan(open_page, served, *slides)
-    phone = held.phone("Ada", script=SLEEPY)
-    held.lead.get_by_role("button", name=TEXTS["class.begin"], exact=True).click()
-    expect(phone.locator(".k-slide-text")).to_contain_text("Before")
-    phone.evaluate("sleep()")
-    held.lead.keyboard.press("PageDown")
-    expect(held.lead.locator(".k-slide-text")).to_contain_text("After")
-    phone.evaluate("document.dispatchEvent(new Event('visibilitychange'))")
-    expect(phone.locator(".k-slide-text")).to_contain_text("After")
+@pytest.mark.basic
+def test_a_student_joins_by_code_and_answers(open_page, served):
+    held = on_plan(open_page, served, QUESTION)
+    ada = held.open_page("/join", PHONE, ready=False)
+    expect(ada.locator("#enter")).to_be_enabled()
+    assert not barriers(ada)
+    ada.set_viewport_size(LAPTOP_MAGNIFIED)
+    ada.evaluate(FAILS_ONCE)
+    ada.locator("#code").fill(held.session.class_facts.code)
+    ada.keyboard.press("Enter")
+    expect(ada.locator("#problem:not(:empty)")).to_be_in_viewport(ratio=0.95)
+    ada.set_viewport_size(viewport(PHONE))
+    ada.locator("#enter").click()
+    ada.locator(".k-bar-bottom").wait_for()
+    held.begin()
+    ada.get_by_role("button", name="All", exact=True).click()
+    reveal(held.lead)
+    expect(ada.locator(".k-verdict.right")).to_be_in_viewport(ratio=1)
+    assert not barriers(ada)
 
 
-def test_the_lead_releases_a_name_a_question_and_an_answer(open_page, make_room, served):
-    held = on_room(open_page, make_room())
-    lead, wall = held.lead, held.projector()
+def test_a_prediction_leaves_a_phone_room_for_its_picture(open_page, served):
+    room = Room(served, services=["raft"])
+    room.command("partition n5 | n1 n2 n3 n4")
+    held = begun(open_page, room, after=1_000_000)
+    lead, ada = held.lead, held.phone("Ada")
+    ada.set_viewport_size({"width": 360, "height": 540})
+    crash(lead, "n2")
+    go_on(lead, "class.predict.ask")
+    expect(ada.locator(".k-way").first).to_be_in_viewport()
+    expect(ada.locator("#stage .node.crashed")).to_have_count(1)
+    expect(ada.locator(".cell", has_text="no-op").last).to_be_in_viewport(ratio=0.999)
+    expect(ada.locator('[data-server="n5"]')).not_to_contain_text("no-op")
+    dress(ada, PHONE)
+    asked_about = ada.locator("#stage").bounding_box()
+    ada.locator(".k-way").first.click()
+    expect(ada.locator(".k-own")).to_be_visible()
+    assert ada.locator("#stage").bounding_box() == pytest.approx(asked_about, abs=3)
 
-    def say(by, *events):
-        served.inside(lambda: [held.session.say(by, it) for it in events])
+    question, whole = ada.locator(".k-question"), button(ada, "class.question.whole")
 
-    held.phone("Ada")
-    expect(wall.locator(".k-arrived li")).to_have_text(TEXTS["class.guest"].format(number=1))
-    lead.locator(".k-held summary").click()
-    lead.get_by_role("button", name=TEXTS["class.release.names"]).click()
-    expect(wall.locator(".k-arrived li")).to_have_text("Ada")
+    def pose(words):
+        choices = ("Yes", "No")
+        held.say(LEAD, Ask("choices", words, choices, words={"en": Wording(words, choices)}, predicts=True))
+        expect(question).to_contain_text(words[-12:])
 
-    say(LEAD, Share(True))
-    say("p1", Write("Something rude"), Write("Why a majority?"))
-    lead.get_by_role("group", name="Why a majority?").get_by_text(TEXTS["class.release"]).click()
-    expect(wall.locator(".k-voices li span")).to_have_text(["Why a majority?"])
-    say("p1", Write("Ruder"))
-    lead.get_by_role("group", name="Ruder").get_by_text(TEXTS["class.discard"]).click()
-    expect(lead.locator(".k-hands li")).to_have_count(2)
+    pose(LONG)
+    assert question.evaluate(LINES) <= 3
+    whole.press("Enter")
+    expect(whole).to_have_attribute("aria-expanded", "true")
+    assert question.evaluate(LINES) > 3
+    pose("Raft: n1 is down. Who will lead?")
+    expect(whole).to_be_hidden()
+    assert question.locator(".k-given").bounding_box()["height"] > 1
 
-    say(LEAD, Ask("text", "Who decides?"))
-    say("p1", Answer("q1", "the leader"))
-    say(LEAD, Reveal())
-    expect(wall.locator(".k-results + .k-note")).to_be_visible()
-    lead.locator(".k-free").get_by_text(TEXTS["class.release"]).click()
-    expect(wall.locator(".k-results")).to_contain_text("the leader")
 
-    say(LEAD, End())
-    expect(lead.locator("#k-hands")).to_have_text(TEXTS["class.hands.unanswered"])
-    lead.get_by_role("button", name=TEXTS["class.settle"]).first.click()
-    expect(lead.locator(".k-hands li")).to_have_count(1)
+def test_a_small_phone_shows_all_choices_a_challenge_and_a_mistake(open_page, served):
+    practice = {"kind": "practice", "minutes": 5, "skill": "raft-append"}
+    elect = practice | {"skill": "raft-electable", "rule": "longer-log"}
+    parts = steps("raft-election", "timers"), steps("raft-election", "majority"), practice, elect
+    held = on_plan(open_page, served, *parts)
+    lead, ada = held.lead, held.phone("Ada")
+    ada.set_viewport_size({"width": 667, "height": 331})
+    ada.route("**/later/student.json*", lambda route: None)
+    ada.reload()
+    expect(ada.locator("#stage > :has(.node)").first).to_have_css("opacity", "0")
+    ada.unroute("**/later/student.json*")  # which lets the request go on
+    expect(ada.locator("#stage > :has(.node)").first).to_have_css("opacity", "1")
+    held.begin()
+    expect(ada.locator(".k-asked h2")).to_be_in_viewport()
+    expect(ada.locator(".k-way").nth(2)).to_be_in_viewport(ratio=1)
+
+    button(lead, "class.plan.next").click()
+    button(ada, "class.challenge.start").click()
+    expect(ada.locator("body.exploring")).to_be_attached()
+    for size in ((844, 390), PHONE, SMALL_PHONE):
+        ada.set_viewport_size(viewport(size))
+        assert ada.evaluate(SEEN), f"what is asked for, at {size}"
+    expect(ada.locator(".menu-button")).to_be_in_viewport(ratio=1)
+    press(ada, "class.return")
+
+    ada.set_viewport_size({"width": 360, "height": 560})
+    button(lead, "class.plan.next").click()
+    expect(button(ada, "class.practice.send")).to_be_in_viewport(ratio=0.9)
+    ada.set_viewport_size(viewport(PHONE))
+    button(lead, "class.plan.next").click()
+    expect(ada.locator('[data-field="now"]').first).to_be_attached()
+    answer_practice(held, ada, "longer-log")
+    ada.reload()
+    expect(ada.get_by_text("Sent:")).to_be_visible()
+    reveal(lead)
+    mistake = ada.locator(".pq-option:is(.wrong, .missed)").first
+    expect(mistake).to_be_in_viewport(ratio=0.9)
+    assert mistake.locator("> .pq-state").bounding_box()["width"] > 20  # its word can be read

@@ -1,4 +1,4 @@
-"""The live room on somebody's own laptop, beside a program of theirs; and a visitor who comes after them."""
+"""The live room on somebody's own laptop, beside a program of theirs."""
 
 import re
 
@@ -10,11 +10,9 @@ from app.texts import catalogue
 from tests.browser import sizes
 from tests.people.hands import take_fresh_copy
 from tests.people.held import CONTEXT, PLAYHEAD
-from tests.serving import serving
 from tests.zookeeper.live import eventually, live
 
-pytestmark = pytest.mark.ci
-TEXTS = catalogue("en", "branched") | catalogue("en", "hands")
+TEXTS = catalogue("en", "branched")
 
 
 @pytest.fixture
@@ -35,7 +33,7 @@ def start_over(page):
     page.locator(".ready .start-over").click()
 
 
-def test_start_over_resets_the_room_after_a_question_and_undo_brings_the_znodes_back(visit):
+def test_start_over_resets_the_room_after_a_question_but_in_a_copy_leaves_the_znodes(visit):
     with live(speed="1/50") as room:
         zk, states = room.client(), []
         zk.add_listener(states.append)
@@ -54,18 +52,12 @@ def test_start_over_resets_the_room_after_a_question_and_undo_brings_the_znodes_
         dialog.get_by_role("button", name=TEXTS["branched.ask.yes"]).click()
         page.get_by_text("mine", exact=True).wait_for()
 
-
-def test_start_over_in_a_copy_leaves_the_rooms_znodes_and_sessions(visit):
-    with live(speed="1/50") as room:
-        zk = room.client()
-        zk.create("/mine")
-        page = visit(f"{room.served.address}/live?show=znodes")
         take_fresh_copy(page)
         first = page.evaluate(f"{CONTEXT}.store.branch")
         start_over(page)
         page.wait_for_function(f"first => {CONTEXT}.store.branch !== first", arg=first)
         expect(page.locator(".own-copy")).to_be_visible()
-        assert zk.exists("/mine")
+        assert room.client().exists("/mine")
 
 
 def test_a_class_beside_a_program_stays_on_the_teachers_sentence(visit):
@@ -86,19 +78,3 @@ def test_a_class_beside_a_program_stays_on_the_teachers_sentence(visit):
         eventually(lambda: room.timeline.time > 300_000 + lead.evaluate(f"{PLAYHEAD}.shown.time"))
         expect(phone.locator(".caption-words")).to_contain_text("is down")
         assert phone.evaluate(f"{PLAYHEAD}.shown.time") <= lead.evaluate(f"{PLAYHEAD}.shown.time") + 1
-
-
-def test_a_visitor_is_offered_a_clean_cluster_only_in_a_room_that_was_used(visit):
-    with serving(live_loopback_drives=False) as served:
-        page = visit(f"{served.address}/live")
-        clean = page.get_by_role("button", name=TEXTS["hands.clean"])
-        page.locator(".hands .pause").wait_for()
-        expect(clean).to_be_hidden()
-        served.inside(lambda: served.hub.get("live").command("crash n1", None))
-        page.reload()
-        clean.click()
-        page.locator(".own-copy").wait_for()
-        expect(page.locator(".node.crashed")).to_have_count(0)
-        page.locator(".undo").click()
-        expect(page.locator(".own-copy")).to_be_hidden()
-        expect(clean).to_be_hidden()

@@ -34,6 +34,10 @@ def experiment(moment, **more):
     return {"kind": "experiment", "minutes": 5, "moment": moment} | more
 
 
+def steps(lesson, first, last=""):
+    return {"kind": "lesson", "minutes": 5, "lesson": lesson, "from": first, "to": last or first}
+
+
 END = slide("The end")
 SLIDE = slide("# Raft\n\n- one **leader**\n- five nodes")
 BREAK = {"kind": "break", "minutes": 5}

@@ -1,31 +1,48 @@
 """A class that an earlier release has stored in mid-lecture goes on."""
 
-import pytest
-from playwright.sync_api import expect
+import gzip
 
-from tests.browser.sizes import LAPTOP, viewport
-from tests.people.desk import button, main_button, press, reveal_unanswered, text
-from tests.people.held import CONTEXT
-from tests.released.stored import CLASSES, serving_classes
+import pytest
+
+from tests.browser.sizes import LAPTOP
+from tests.people.desk import (
+    button,
+    main_button,
+    press,
+    reveal_unanswered,
+    text,
+)
+from tests.people.held import (
+    CONTEXT,
+)
+from tests.released.stored import CLASSES, DAYS, HERE
+from tests.simulated.expect import expect
+from tests.simulated.server import Disk, serving
 
 MAX_PRESSES = 60
 
 
 @pytest.fixture
-def stored(tmp_path, name):
-    with serving_classes(CLASSES[name]["release"], tmp_path) as served:
-        yield served
+def served(name, monkeypatch):
+    """It starts with that release's database, on the day when that release stopped."""
+    release = CLASSES[name]["release"]
+    image = bytearray(gzip.decompress((HERE / f"classes-{release}.db.gz").read_bytes()))
+    image[18:20] = b"\1\1"  # a database in memory has no write-ahead log
+    size, disk = int.from_bytes(image[16:18]), Disk()
+    disk._pages = {at // size: bytes(image[at : at + size]) for at in range(0, len(image), size)}
+    monkeypatch.setattr("tests.simulated.server.Disk", lambda: disk)
+    monkeypatch.setattr("tests.simulated.server.EPOCH", DAYS[release].timestamp())
+    with serving(live=False) as server:
+        yield server
 
 
 @pytest.fixture
-def lead(browser, stored, name):
+def lead(open_page, name):
     """The teacher's page, on a device that has kept nothing."""
     was = CLASSES[name]
-    with browser.new_context(reduced_motion="reduce", viewport=viewport(LAPTOP)) as profile:
-        page = profile.new_page()
-        page.goto(f"{stored.address}/class/{was['id']}/lead#lead={was['token']}")
-        page.wait_for_selector(".ready .k-next .primary", state="attached")
-        yield page
+    page = open_page(f"/class/{was['id']}/lead#lead={was['token']}", LAPTOP, ready=False, motion="reduce")
+    page.wait_for_selector(".ready .k-next .primary", state="attached")
+    return page
 
 
 @pytest.mark.parametrize("name", ["lesson"])
@@ -87,17 +104,15 @@ def test_an_uploaded_lesson_goes_on_from_its_question(lead):
         ("experiment-other-ending", "No"),
     ],
 )
-def test_an_experiment_goes_on_to_its_answer(lead, name, answer):
+def test_an_experiment_goes_on_to_its_answer(open_page, lead, name, answer):
     """In Raft, x=8 reaches only n2, and the leader n3 crashes. In the other ending, n1 times out first."""
-    wall = lead.context.new_page()
-    wall.goto(lead.url.partition("/lead")[0] + "/projector")
+    wall = open_page(f"/class/{CLASSES[name]['id']}/projector", ready=False, beside=lead, motion="reduce")
     wall.wait_for_selector(".informed .node", state="attached")
     right = wall.locator(".k-results .right")
     for _ in range(MAX_PRESSES):
         if right.count():
             break
         main_button(lead).click()
-        lead.wait_for_timeout(500)
     expect(right).to_contain_text(answer)
     expect(wall.locator(".node.crashed")).to_have_attribute("data-node", "n3")
 
@@ -109,7 +124,7 @@ def test_a_class_at_its_other_ending_goes_on_to_the_next_part(lead):
     expect(main_button(lead)).to_have_text(text("class.plan.next"))
     lead.keyboard.press("PageDown")
     expect(lead.locator(".node.crashed")).to_have_count(0)
-    expect(lead.get_by_text("The end").locator("visible=true").first).to_be_visible()
+    expect(lead.get_by_text("The end").filter(visible=True).first).to_be_visible()
 
 
 @pytest.mark.parametrize(("name", "crashed"), [("visits-a-size", 1), ("visits-a-claim", 0)])

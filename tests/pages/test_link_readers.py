@@ -1,15 +1,16 @@
 """A link's reader gets the order of a class: the question, the run, the answer, the other ending."""
 
 import pytest
-from playwright.sync_api import expect
 
 from tests.browser.sizes import PHONE
-from tests.browser.test_released_experiments import read_until
 from tests.people.hands import STEP_PACE, Hands
-from tests.people.held import CONTEXT
+from tests.people.held import (
+    CONTEXT,
+)
+from tests.people.readers import OTHER_ENDING, read_until
 from tests.released.stored import EXPERIMENTS
-
-OTHER_ENDING = '.forward-button[data-action="hands.other-ending"]'
+from tests.simulated.expect import expect
+from tests.sweeping import sampled
 
 
 def opened(open_page, name, pace=STEP_PACE):
@@ -18,8 +19,7 @@ def opened(open_page, name, pace=STEP_PACE):
     return page
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("name", ["raft-before", "raft-after"])
+@pytest.mark.parametrize("name", sampled(["raft-before", "raft-after"], 1))
 def test_the_verdict_comes_with_the_answer_and_not_before(open_page, name):
     page = opened(open_page, name)
     reader, card = Hands(page), page.locator(".ask-first")
@@ -42,7 +42,6 @@ def test_the_verdict_comes_with_the_answer_and_not_before(open_page, name):
     expect(card).to_be_hidden()
 
 
-@pytest.mark.slow
 def test_the_question_waits_while_marks_can_be_made(open_page):
     page = opened(open_page, "raft-after", pace="")
     page.locator(".is-asking").wait_for()

@@ -3,12 +3,15 @@
 import json
 
 import pytest
-from playwright.sync_api import expect
 
 from tests.browser.sizes import LAPTOP
 from tests.people.hands import STEP_PACE, Hands
-from tests.people.held import CONTEXT
+from tests.people.held import (
+    CONTEXT,
+)
+from tests.people.readers import go_on_from_the_marks, read_until
 from tests.released.stored import EXPERIMENTS, HERE
+from tests.simulated.expect import expect
 from tests.sweeping import sampled
 
 SHARED = json.loads((HERE / "experiments-1.2.0.json").read_text(encoding="utf-8"))
@@ -54,24 +57,6 @@ ENDINGS = {
     "broken-claim": "blocked",
 }
 """What the stories of the links since 1.3.0 say. The wording may change, but not the outcome."""
-READ_ON = """void (ctx.playhead.presented > (window.pressedAt ?? 0)
-  && document.querySelector(
-    ctx.linked?.openPrediction ? '.is-asking' : '.forward-button.awaited, .ask-first button')
-  && (window.pressedAt = ctx.playhead.wall()) && ctx.actions.run('story.go'))"""
-"""It presses once for each picture, because a second press would pass a sentence that was never drawn."""
-
-
-def read_until(page, condition):
-    """Go on from each sentence that waits, and from a question, until the condition holds."""
-    page.wait_for_function(f"ctx => {condition} || {READ_ON}", arg=page.evaluate_handle(CONTEXT), polling=150)
-
-
-def go_on_from_the_marks(reader, pose):
-    page = reader.page
-    read_until(page, "(ctx.playhead.arrangement?.length && document.querySelector('.is-stopped'))")
-    assert page.evaluate(f"{CONTEXT}.playhead.arrangement.flatMap(it => it.commands)") == pose
-    reader.touch(reader.next)
-    expect(page.locator(".is-stopped")).to_have_count(0)
 
 
 @pytest.mark.parametrize("name", sampled(EXPERIMENTS, ["raft-other-ending", "znodes-before", "zab-after"]))

@@ -1,0 +1,183 @@
+"""At 400 %, a student's window goes to what is newest, and nothing covers the focus."""
+
+from playwright.sync_api import expect
+
+from app.teach.classes.events import LEAD, Ask
+from tests.browser.clock import pass_time, stop_clock
+from tests.browser.sizes import viewport
+from tests.people.desk import (
+    button,
+    caption,
+    choose_answer,
+    go_on,
+    press,
+    read_to_the_end,
+    reveal,
+    text,
+    unfold,
+)
+from tests.people.held import crash, on_lesson, on_plan, tell_to_the_end
+from tests.people.lectures import (
+    LAPTOP_MAGNIFIED,
+    VOTES,
+    expect_focus_in,
+    slide,
+    steps,
+    times_heard,
+)
+from tests.people.spoken import LISTENING, MAGNIFIED, scrolls_sideways, unseen_stops
+
+SHARE_IN_WINDOW = """it => {
+  const {top, bottom, height} = it.getBoundingClientRect();
+  return (Math.min(bottom, innerHeight) - Math.max(top, 0)) / height;
+}"""
+FIGURE_BELOW_SENTENCE_PX = """() => {
+  const figure = [...document.querySelectorAll('#stage .node .body, #stage :is(.shelf, .board) text')]
+    .filter(el => el.checkVisibility({visibilityProperty: true}));
+  const {top} = document.querySelector('.k-caption .caption-words').getBoundingClientRect();
+  return Math.max(...figure.map(el => el.getBoundingClientRect().bottom)) - top;
+}"""
+
+
+def magnified(held):
+    page = held.phone("Ada", script=LISTENING)
+    page.set_viewport_size(LAPTOP_MAGNIFIED)
+    stop_clock(page)
+    return page
+
+
+def comes_into_window(part, seconds=2):
+    """Once it is on the page, it is in the window within so many of the page's seconds."""
+    pass_time(part.page, until=part)
+    for _ in range(2 * seconds):
+        pass_time(part.page, 0.5)
+        if part.evaluate(SHARE_IN_WINDOW) >= 0.95:
+            return
+    expect(part).to_be_in_viewport(ratio=0.95)
+
+
+def expect_sentence(page, words):
+    comes_into_window(page.locator(".stage-area .caption-words:visible", has_text=words).last)
+    expect(page.locator(".k-bar-bottom")).not_to_be_in_viewport()
+
+
+def check_reflow(page):
+    page.set_viewport_size(viewport(MAGNIFIED))
+    assert unseen_stops(page) == []
+    assert not scrolls_sideways(page)
+
+
+def test_the_window_goes_from_question_to_run_to_verdict_and_follows_a_detour(open_page, served):
+    held = on_lesson(open_page, served, "raft-election", "votes")
+    lead, ada = held.lead, magnified(held)
+    held.begin()
+    comes_into_window(ada.locator(".k-asked h2"))
+    ada.locator(".k-way").first.press("Enter")
+    expect(lead.locator(".k-count")).to_contain_text("1 of 1")
+    press(lead, "class.ask.again")
+    comes_into_window(ada.locator(".k-eyebrow b"))
+    ada.locator(".k-way").last.press("Enter")
+    reveal(lead)
+    expect_sentence(ada, "asks the others")
+    assert ada.evaluate(FIGURE_BELOW_SENTENCE_PX) <= 0
+    read_to_the_end(lead)
+    pass_time(ada, until=caption(ada).filter(has_text="make n3 the leader"))
+    comes_into_window(ada.locator(".k-verdict"), seconds=10)
+    pass_time(ada, 7)
+    expect(ada.locator(".k-verdict")).to_be_in_viewport(ratio=0.95)
+    press(lead, "class.step.explain")
+    comes_into_window(ada.locator(".k-why .k-piece").first)
+
+    crash(lead, "n3")
+    expect_sentence(ada, "n3 is down")
+    expect(ada.get_by_text(text("class.aside"), exact=True)).to_be_in_viewport(ratio=1)
+    go_on(lead, "class.predict.ask")
+    comes_into_window(ada.get_by_role("heading", name="Who will lead"))
+    choose_answer(ada, "No server")
+    reveal(lead)
+    expect(lead.locator(".k-asked .k-results")).to_be_visible()
+    go_on(lead, "story.go")
+    expect_sentence(ada, "asks for votes")
+    tell_to_the_end(lead)
+    comes_into_window(ada.locator(".k-truth", has_text="Right answer: Another server"), seconds=12)
+    press(lead, "class.step.explain")
+    comes_into_window(ada.locator(".k-why .k-piece").first)
+
+
+def test_the_window_returns_to_the_class_after_keys_a_hand_and_exploring(open_page, served):
+    held = on_plan(
+        open_page, served, steps("raft-replication", "request"), steps("safety-liveness", "safety")
+    )
+    lead, ada = held.lead, magnified(held)
+    held.begin()
+    expect_sentence(ada, "c1 asks")
+    press(ada, "class.hand.up")
+    expect(button(ada, "class.hand.down")).to_be_in_viewport()
+    go_on(lead, "story.go")
+    expect(caption(lead)).not_to_contain_text("c1 asks")
+    said = lead.locator(".k-caption").inner_text()
+    expect_sentence(ada, said)
+
+    press(ada, "class.plan.explore")
+    pass_time(ada, until=ada.locator("body.exploring"))
+    press(ada, "class.return")
+    expect_sentence(ada, said)
+    for key in ("Space", "PageDown"):
+        ada.evaluate("document.activeElement.blur(), scrollTo(0, 0)")
+        ada.keyboard.press(key)
+        ada.wait_for_function("() => scrollY > 100")
+    button(ada, "class.hand.down").press("Shift")
+    button(lead, "class.plan.next").click()
+    expect_sentence(ada, "nothing bad ever happens")
+    pass_time(ada, until=ada.locator(".k-panel h3").first)
+    panel, stage = (ada.locator(it).bounding_box() for it in (".k-panel", "#stage"))
+    assert panel["y"] + panel["height"] <= stage["y"] + 1
+
+    held.say(LEAD, Ask("choices", "Too fast?", ("Yes", "No")))
+    comes_into_window(ada.locator(".k-asked h2"))
+    ada.keyboard.press("Enter")
+    press(ada, "class.plan.explore")
+    pass_time(ada, until=ada.locator("body.exploring"))
+    pass_time(ada, 1)
+    expect(ada.locator('.exploring [data-node="n3"] .body')).to_be_in_viewport()
+    assert not times_heard(ada, text("actions.why.choose-node"))
+
+
+def test_each_part_comes_into_the_window_and_nothing_covers_the_focus(open_page, served):
+    practice = {"kind": "practice", "minutes": 5, "skill": "raft-electable"}
+    long = slide("# Raft\n\n" + "- a line\n" * 9)
+    held = on_plan(open_page, served, VOTES, long, practice, steps("raft-election", "majority"))
+    lead, ada = held.lead, magnified(held)
+    check_reflow(lead)
+    press(lead, "class.begin")
+    comes_into_window(ada.locator(".k-asked h2"))
+    check_reflow(ada)
+    ada.set_viewport_size(LAPTOP_MAGNIFIED)
+    ada.locator(".k-way").first.press("Enter")
+    expect(lead.locator(".k-count")).to_contain_text("1 of 1")
+    press(lead, "class.storyboard")
+    press(lead.locator('[data-screen="0/votes/why"]'), "storyboard.jump")
+    comes_into_window(ada.locator(".k-verdict"))  # a quick explanation does not pass over it
+    comes_into_window(ada.locator(".k-why .k-piece").first, seconds=6)
+    press(ada, "class.plan.explore")
+    pass_time(ada, until=ada.locator("body.exploring"))
+    press(ada, "class.return")
+    expect(ada.locator(".k-state.out")).to_have_count(0)
+    comes_into_window(ada.locator(".k-verdict"))
+
+    press(lead, "class.plan.next")
+    comes_into_window(ada.get_by_role("heading", name="Raft", exact=True))
+    press(lead, "class.plan.next")
+    pass_time(ada, until=ada.locator(".pq-submit"))
+    for field in (".pq-picture", ".pq-form"):
+        ada.locator(f"{field} [aria-pressed]").first.press("Enter")
+    press(ada, "class.practice.send")
+    comes_into_window(ada.locator(".k-own"))
+    check_reflow(ada)
+    press(lead, "class.plan.next")
+    comes_into_window(ada.locator("#k-challenge"))
+    check_reflow(ada)
+    unfold(lead, ".k-roster")
+    press(lead, "class.grid.open")
+    expect_focus_in(lead, ".k-grid")
+    check_reflow(lead)
