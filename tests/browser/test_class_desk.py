@@ -10,20 +10,9 @@ from tests.browser.clock import pass_time, stop_clock
 from tests.browser.pages import barriers, check_looks, dress
 from tests.browser.sizes import LAPTOP, PHONE, PROJECTOR, WIDE, viewport
 from tests.people.controls import switch_details
-from tests.people.desk import (
-    button,
-    choose_part,
-    end_class,
-    reveal,
-    text,
-    unfold,
-)
+from tests.people.desk import button, choose_part, end_class, reveal, text, unfold
 from tests.people.held import on_plan, on_room
-from tests.people.lectures import (
-    BREAK,
-    VOTES,
-    editor_of,
-)
+from tests.people.lectures import BREAK, VOTES, editor_of
 from tests.people.spoken import LISTENING, wait_to_hear
 from tests.teach.classes.images import picture
 

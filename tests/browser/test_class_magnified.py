@@ -17,14 +17,7 @@ from tests.people.desk import (
     unfold,
 )
 from tests.people.held import crash, on_lesson, on_plan, tell_to_the_end
-from tests.people.lectures import (
-    LAPTOP_MAGNIFIED,
-    VOTES,
-    expect_focus_in,
-    slide,
-    steps,
-    times_heard,
-)
+from tests.people.lectures import LAPTOP_MAGNIFIED, VOTES, expect_focus_in, slide, steps, times_heard
 from tests.people.spoken import LISTENING, MAGNIFIED, scrolls_sideways, unseen_stops
 
 SHARE_IN_WINDOW = """it => {

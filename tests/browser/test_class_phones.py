@@ -7,19 +7,9 @@ from app.teach.classes.events import LEAD, Ask
 from app.teach.classes.wording import Wording
 from tests.browser.pages import barriers, dress
 from tests.browser.sizes import PHONE, SMALL_PHONE, viewport
-from tests.people.desk import (
-    answer_practice,
-    button,
-    go_on,
-    press,
-    reveal,
-)
+from tests.people.desk import answer_practice, button, go_on, press, reveal
 from tests.people.held import begun, crash, on_plan
-from tests.people.lectures import (
-    LAPTOP_MAGNIFIED,
-    QUESTION,
-    steps,
-)
+from tests.people.lectures import LAPTOP_MAGNIFIED, QUESTION, steps
 from tests.people.rooms import Room
 
 LINES = "el => Math.round(el.offsetHeight / parseFloat(getComputedStyle(el).lineHeight))"

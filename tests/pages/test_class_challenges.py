@@ -2,28 +2,10 @@
 
 import pytest
 
-from tests.people.controls import (
-    switch_details,
-)
-from tests.people.desk import (
-    button,
-    caption,
-    press,
-    text,
-)
-from tests.people.held import (
-    CONTEXT,
-    CRASHED,
-    PLAYHEAD,
-    TIME,
-    crash,
-    on_lesson,
-    on_plan,
-    solve,
-)
-from tests.people.lectures import (
-    times_heard,
-)
+from tests.people.controls import switch_details
+from tests.people.desk import button, caption, press, text
+from tests.people.held import CONTEXT, CRASHED, PLAYHEAD, TIME, crash, on_lesson, on_plan, solve
+from tests.people.lectures import times_heard
 from tests.people.spoken import LISTENING, wait_to_hear
 from tests.simulated.expect import expect
 

@@ -2,21 +2,8 @@
 
 import pytest
 
-from tests.people.controls import (
-    choose,
-    like,
-    switch_details,
-)
-from tests.people.desk import (
-    begin,
-    button,
-    caption,
-    go_on,
-    main_button,
-    predict_and_reveal,
-    press,
-    text,
-)
+from tests.people.controls import choose, like, switch_details
+from tests.people.desk import begin, button, caption, go_on, main_button, predict_and_reveal, press, text
 from tests.people.hands import Hands
 from tests.people.held import (
     CONTEXT,
@@ -28,11 +15,7 @@ from tests.people.held import (
     skip_prediction,
     tell_to_the_end,
 )
-from tests.people.lectures import (
-    QUESTION,
-    record,
-    seen,
-)
+from tests.people.lectures import QUESTION, record, seen
 from tests.simulated.expect import expect
 from tests.sweeping import sampled
 

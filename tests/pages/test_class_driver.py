@@ -4,28 +4,9 @@ import re
 
 import pytest
 
-from tests.people.controls import (
-    choose,
-    switch_details,
-)
-from tests.people.desk import (
-    ask,
-    begin_with_details,
-    button,
-    choose_answer,
-    end_class,
-    press,
-    text,
-    unfold,
-)
-from tests.people.held import (
-    PAUSED,
-    PLAYHEAD,
-    Held,
-    crash,
-    on_lesson,
-    on_room,
-)
+from tests.people.controls import choose, switch_details
+from tests.people.desk import ask, begin_with_details, button, choose_answer, end_class, press, text, unfold
+from tests.people.held import PAUSED, PLAYHEAD, Held, crash, on_lesson, on_room
 from tests.simulated.expect import expect
 from tests.sweeping import sampled
 

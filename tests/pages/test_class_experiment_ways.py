@@ -6,9 +6,7 @@ import re
 import pytest
 
 from tests.browser.sizes import LAPTOP, PHONE
-from tests.people.controls import (
-    large_button,
-)
+from tests.people.controls import large_button
 from tests.people.desk import (
     advance,
     button,
@@ -21,21 +19,8 @@ from tests.people.desk import (
     text,
 )
 from tests.people.hands import STEP_PACE, Hands
-from tests.people.held import (
-    PLAYHEAD,
-    Held,
-    crash,
-    on_plan,
-    on_room,
-)
-from tests.people.lectures import (
-    END,
-    LINKS,
-    ON_ONE_FOLLOWER,
-    SLIDE,
-    editor_of,
-    experiment,
-)
+from tests.people.held import PLAYHEAD, Held, crash, on_plan, on_room
+from tests.people.lectures import END, LINKS, ON_ONE_FOLLOWER, SLIDE, editor_of, experiment
 from tests.people.rooms import Room
 from tests.released.stored import HERE
 from tests.simulated.expect import expect

@@ -19,21 +19,8 @@ from tests.people.desk import (
     run_to_its_end,
 )
 from tests.people.hands import STEP_PACE
-from tests.people.held import (
-    CONTEXT,
-    PLAYHEAD,
-    on_plan,
-)
-from tests.people.lectures import (
-    BY_A_BUTTON,
-    END,
-    LINKS,
-    ON_ONE_FOLLOWER,
-    experiment,
-    exposed,
-    record,
-    seen,
-)
+from tests.people.held import CONTEXT, PLAYHEAD, on_plan
+from tests.people.lectures import BY_A_BUTTON, END, LINKS, ON_ONE_FOLLOWER, experiment, exposed, record, seen
 from tests.people.readers import read_until
 from tests.released.stored import EXPERIMENTS, HERE
 from tests.simulated.expect import expect

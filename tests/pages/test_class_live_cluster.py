@@ -1,33 +1,10 @@
 """A tab takes a class to its live cluster: the clicker skips no coming story, and leads back."""
 
 from app.teach.classes.watched import experiments_of
-from tests.people.controls import (
-    large_button,
-    show_me,
-)
-from tests.people.desk import (
-    advance,
-    begin,
-    button,
-    caption,
-    main_button,
-    press,
-    tab,
-    text,
-)
-from tests.people.held import (
-    CRASHED,
-    crash,
-    on_lesson,
-    on_plan,
-    on_room,
-)
-from tests.people.lectures import (
-    LINKS,
-    QUESTION,
-    SLIDE,
-    experiment,
-)
+from tests.people.controls import large_button, show_me
+from tests.people.desk import advance, begin, button, caption, main_button, press, tab, text
+from tests.people.held import CRASHED, crash, on_lesson, on_plan, on_room
+from tests.people.lectures import LINKS, QUESTION, SLIDE, experiment
 from tests.simulated.expect import expect
 
 NOTE_LABELS = """

@@ -7,23 +7,10 @@ import pytest
 from app.own_address import Interface
 from tests.browser.sizes import PHONE
 from tests.limits import report_over
-from tests.people.controls import (
-    large_button,
-    open_class,
-)
-from tests.people.desk import (
-    button,
-    text,
-    unfold,
-)
-from tests.people.held import (
-    Held,
-    on_plan,
-    on_room,
-)
-from tests.people.lectures import (
-    END,
-)
+from tests.people.controls import large_button, open_class
+from tests.people.desk import button, text, unfold
+from tests.people.held import Held, on_plan, on_room
+from tests.people.lectures import END
 from tests.simulated.expect import expect
 
 CONTROLS = ":is(a, button, input, select, summary, [role=button]):visible"

@@ -22,19 +22,8 @@ from tests.people.desk import (
     text,
     unfold,
 )
-from tests.people.held import (
-    CRASHED,
-    Held,
-    on_plan,
-)
-from tests.people.lectures import (
-    END,
-    QUESTION,
-    SLIDE,
-    VOTES,
-    editor_of,
-    slide,
-)
+from tests.people.held import CRASHED, Held, on_plan
+from tests.people.lectures import END, QUESTION, SLIDE, VOTES, editor_of, slide
 from tests.people.spoken import LISTENING, wait_to_hear
 from tests.simulated.expect import expect
 from tests.teach.classes.held import Browser

@@ -6,25 +6,9 @@ import pytest
 
 from app.teach.classes.events import LEAD, NO_LIMIT, Answer, Ask, End, Present, Reveal, Share, Write
 from tests.browser.sizes import PHONE
-from tests.people.desk import (
-    ask,
-    button,
-    choose_answer,
-    press,
-    reveal,
-    reveal_unanswered,
-    text,
-    unfold,
-)
-from tests.people.held import (
-    on_plan,
-    on_room,
-)
-from tests.people.lectures import (
-    QUESTION,
-    slide,
-    times_heard,
-)
+from tests.people.desk import ask, button, choose_answer, press, reveal, reveal_unanswered, text, unfold
+from tests.people.held import on_plan, on_room
+from tests.people.lectures import QUESTION, slide, times_heard
 from tests.people.spoken import LISTENING, wait_to_hear
 from tests.simulated.expect import expect
 
@@ -110,8 +94,8 @@ def the_lead_hides_a_free_answer(lead, ada, bob, wall):
     for page, answer in ((ada, "a majority"), (bob, "rubbish")):
         page.get_by_label(text("class.question.text")).fill(answer)
         button(page, "class.question.send").click()
-    button(lead.locator(".k-free li", has_text="rubbish"), "class.free.hide").click()
-    lead.locator(".k-free li", has_text="a majority").get_by_text(text("class.release")).click()
+    button(lead.locator('.k-free li:has(.k-who:has-text("rubbish"))'), "class.free.hide").click()
+    lead.locator('.k-free li:has(.k-who:has-text("a majority"))').get_by_text(text("class.release")).click()
     reveal(lead, 2, of=2)
     expect(wall.locator(".k-results .k-value")).to_have_text(["a majority"])
 

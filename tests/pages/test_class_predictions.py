@@ -6,12 +6,7 @@ import pytest
 
 from tests.browser.sizes import LAPTOP
 from tests.limits import report_over
-from tests.people.controls import (
-    choose,
-    from_menu,
-    large_button,
-    skip_to_result,
-)
+from tests.people.controls import choose, from_menu, large_button, skip_to_result
 from tests.people.desk import (
     advance,
     button,
@@ -23,14 +18,7 @@ from tests.people.desk import (
     press,
     text,
 )
-from tests.people.held import (
-    PLAYHEAD,
-    begun,
-    crash,
-    on_lesson,
-    skip_prediction,
-    tell_to_the_end,
-)
+from tests.people.held import PLAYHEAD, begun, crash, on_lesson, skip_prediction, tell_to_the_end
 from tests.people.rooms import Room
 from tests.people.spoken import LISTENING, wait_to_hear
 from tests.simulated.expect import expect

@@ -15,13 +15,7 @@ from tests.people.desk import (
     text,
     unfold,
 )
-from tests.people.held import (
-    CONTEXT,
-    crash,
-    on_lesson,
-    on_plan,
-    tell_to_the_end,
-)
+from tests.people.held import CONTEXT, crash, on_lesson, on_plan, tell_to_the_end
 from tests.people.lectures import (
     BREAK,
     LAPTOP_MAGNIFIED,

@@ -24,6 +24,7 @@ from tests.browser.sizes import PHONE, PROJECTOR
 from tests.people.rooms import Room
 from tests.serving import PATIENCE, Served
 from tests.simulated.expect import expect
+from tests.simulated.page import Page as SimulatedPage
 
 OpenPage = Callable[..., Page]
 CONTEXT = (
@@ -109,6 +110,8 @@ class Held:
         page.evaluate(STUCK)
         for link in [link for link in self.session.links.values() if link.seat == "p1"]:
             self.served.inside(link.hang_up)
+        if isinstance(page, SimulatedPage):  # its sockets have no closing handshake
+            page.link.lose(0)
         page.get_by_text("Connection lost").wait_for()
 
     @property
