@@ -2,8 +2,6 @@
 
 import re
 
-import pytest
-
 from tests.browser.sizes import PHONE
 from tests.people.desk import (
     button,
@@ -29,10 +27,10 @@ from tests.people.lectures import (
     VOTES,
     record,
     seen,
+    steps,
 )
 from tests.people.spoken import LISTENING, wait_to_hear
 from tests.simulated.expect import expect
-from tests.sweeping import sampled
 
 
 def test_a_lesson_is_led_step_by_step_in_two_languages(open_page, served):
@@ -105,22 +103,6 @@ def test_a_first_step_is_not_told_before_it_has_been_played(open_page, served):
     held.play_at_reading_pace()
     for page in pages:
         expect(caption(page)).to_contain_text("n1 leads term 1")
-
-
-def test_no_screen_of_a_class_shows_a_conclusion_while_its_question_is_open(open_page, served):
-    """The entry is committed when the question is asked, and the question is about the logs."""
-    held = on_lesson(open_page, served, "raft-replication", "answer")
-    lead, wall = held.lead, held.projector()
-    lead.keyboard.press("PageDown")
-    phone = held.phone("Ada")
-    for page in (lead, wall, phone):
-        expect(page.locator(".k-question")).to_be_visible()
-        expect(page.locator('.cell[data-look="solid"]')).to_be_visible()
-        expect(page.locator(".label-verdict, .label-majority")).to_have_count(0)
-        expect(page.locator(".stage-box > .caption")).to_be_hidden()
-    reveal_unanswered(lead)
-    for page in (lead, wall):
-        expect(page.locator(".label-verdict")).to_be_visible()
 
 
 def test_a_class_is_told_a_step_beat_by_beat_with_the_parts_that_it_shows(open_page, served):
@@ -238,94 +220,100 @@ def test_the_wall_keeps_up_with_answers_and_presses(open_page, served):
     expect(wall.locator(".k-why .k-piece > span").first).to_contain_text("The old leader")
 
 
-@pytest.mark.parametrize(
-    ("lesson", "step", "shown"),
-    sampled(
-        [
-            ("2pc-blocks", "every", ".m-chart"),
-            ("clocks", "message", "canvas"),
-            ("zk-znodes", "stat", ".z-typed"),
-        ],
-        1,
-    ),
-)
-def test_every_screen_shows_the_panel_that_a_step_speaks_of(open_page, served, lesson, step, shown):
-    held = on_lesson(open_page, served, lesson, step)
-    lead, wall, ada = held.lead, held.projector(), held.phone("Ada")
-    lead.keyboard.press("PageDown")
+def committed_entry(lead, wall, ada):
     for page in (lead, wall, ada):
-        expect(page.locator(f".k-panel {shown}").first).to_be_visible()
-        expect(page.get_by_text("Click an event")).to_be_hidden()
-    ada.get_by_role("button", name="Try it yourself").click()
+        expect(page.locator(".k-question")).to_be_visible()
+        expect(page.locator('.cell[data-look="solid"]')).to_be_visible()
+        expect(page.locator(".label-verdict, .label-majority")).to_have_count(0)
+        expect(page.locator(".stage-box > .caption")).to_be_hidden()
+    reveal_unanswered(lead)
+    for page in (lead, wall):
+        expect(page.locator(".label-verdict")).to_be_visible()
+
+
+def laws(lead, wall, ada):
+    named = wall.locator(".k-panel .p-law")
+    expect(named.nth(1)).to_be_visible()
+    expect(named.nth(1).locator(".p-law-mark")).to_be_hidden()
     expect(ada.locator(".k-panel")).to_be_hidden()
+    reveal_unanswered(lead)
+    expect(named.nth(1).locator(".p-law-mark")).to_be_visible()
+    expect(named.locator("p")).to_have_count(0)
 
 
-def test_the_rules_that_stage_a_lesson_do_not_cover_its_figure(open_page, served):
-    held = on_lesson(open_page, served, "paxos-safe", "red")
-    ada = held.phone("Ada")
-    held.lead.keyboard.press("PageDown")
-    banner = ada.locator(".taught .banner:not([hidden])")
-    expect(banner).to_contain_text(text("stage.rule.many"), use_inner_text=False)
-    expect(ada.locator(".banner")).to_be_hidden()
-
-
-def test_the_tree_stays_on_the_wall_from_press_to_press(open_page, served):
-    held = on_plan(open_page, served, {"kind": "lesson", "minutes": 9, "lesson": "zk-lock", "from": "herd"})
-    wall = held.projector()
-    button(held.lead, "class.begin").click()
-    wall.locator(".zt").evaluate("it => void (globalThis.tree = it)")
-    for _ in range(2):
-        coming = held.lead.locator(".k-preview .sb-words").inner_text()
-        held.lead.keyboard.press("PageDown")
-        for page in (wall, held.lead):
-            expect(page.locator(".k-caption")).to_have_text(coming)
-    assert wall.evaluate("tree.isConnected")
-
-
-def asked_on_a_wall(open_page, served, lesson, step):
-    held = on_lesson(open_page, served, lesson, step)
-    wall, ada = held.projector(), held.phone("Ada")
-    wall.set_viewport_size({"width": 1920, "height": 1080})
-    held.lead.keyboard.press("PageDown")
-    expect(ada.locator(".k-way").first).to_be_visible()
-    return held, wall, ada
-
-
-def test_a_wall_names_the_laws_of_its_lesson_and_hides_their_verdicts_until_the_reveal(open_page, served):
-    held, wall, ada = asked_on_a_wall(open_page, served, "safety-liveness", "slow")
-    laws = wall.locator(".k-panel .p-law")
-    expect(laws.nth(1)).to_be_visible()
-    expect(laws.nth(1).locator(".p-law-mark")).to_be_hidden()
-    expect(ada.locator(".k-panel")).to_be_hidden()
-    reveal_unanswered(held.lead)
-    expect(laws.nth(1).locator(".p-law-mark")).to_be_visible()
-    expect(laws.locator("p")).to_have_count(0)
-
-
-def test_a_class_sees_the_lanes_and_their_verdict_only_after_the_reveal(open_page, served):
-    held, wall, ada = asked_on_a_wall(open_page, served, "consistency-models", "sequential")
+def lanes(lead, wall, ada):
     for page in (wall, ada):
         expect(page.locator(".client-lanes .op:not(.value)")).to_have_count(3)
         expect(page.locator(".op-verdict")).to_have_count(0)
-    reveal_unanswered(held.lead)
+    reveal_unanswered(lead)
     expect(wall.locator(".k-caption")).to_contain_text("The copies arrive")
-    held.lead.keyboard.press("PageDown")
+    lead.keyboard.press("PageDown")
     expect(wall.locator(".op-verdict")).to_have_text("✓ sequentially consistent")
     expect(wall.locator(".op-rank")).to_have_text(["2", "3", "1"])
 
 
-def test_a_shell_on_a_wall_leaves_the_shelves_their_words_and_does_not_answer_the_question(open_page, served):
-    held, wall, _ = asked_on_a_wall(open_page, served, "zk-znodes", "failed")
+def shell(lead, wall, _):
     expect(wall.locator(".z-typed").last).to_have_text("create -s /app/n- x")
     expect(wall.locator(".zt-inset")).to_be_hidden()
     expect(wall.locator("[data-server=n1] .shelf")).to_contain_text("1.8")
-    reveal_unanswered(held.lead)
+    reveal_unanswered(lead)
     expect(wall.locator(".zt-inset")).to_be_visible()
 
 
-def test_a_phone_keeps_both_columns_of_a_snapshot_beside_a_verdict(open_page, served):
-    held, _, ada = asked_on_a_wall(open_page, served, "snapshot", "sum")
-    reveal_unanswered(held.lead)
+def snapshot(lead, _, ada):
+    reveal_unanswered(lead)
     expect(ada.locator(".board-alone")).to_be_visible()
     for title in ("recorded", "on its way"):
         expect(ada.locator(".stage-svg").get_by_text(title, exact=True)).to_be_visible()
+
+
+def test_a_lessons_picture_shows_its_conclusion_only_after_the_reveal(open_page, served):
+    asked = {
+        committed_entry: steps("raft-replication", "answer"),
+        laws: steps("safety-liveness", "slow"),
+        lanes: steps("consistency-models", "sequential"),
+        shell: steps("zk-znodes", "failed"),
+        snapshot: steps("snapshot", "sum"),
+    }
+    held = on_plan(open_page, served, *asked.values())
+    lead, wall, ada = held.lead, held.projector(), held.phone("Ada")
+    wall.set_viewport_size({"width": 1920, "height": 1080})
+    for number, check in enumerate(asked):
+        button(lead, "class.plan.next" if number else "class.begin").last.click()
+        expect(ada.locator(".k-way").first).to_be_visible()
+        check(lead, wall, ada)
+
+
+def test_every_screen_shows_the_panel_that_a_step_speaks_of_but_not_its_rules(
+    open_page, served
+):
+    panels = {
+        ".m-chart": steps("2pc-blocks", "every"),
+        "canvas": steps("clocks", "message"),
+        ".z-typed": steps("zk-znodes", "stat"),
+    }
+    herd = {"kind": "lesson", "minutes": 9, "lesson": "zk-lock", "from": "herd"}
+    held = on_plan(open_page, served, steps("paxos-safe", "red"), *panels.values(), herd)
+    lead, wall, ada = pages = held.lead, held.projector(), held.phone("Ada")
+    held.begin()
+    banner = ada.locator(".taught .banner:not([hidden])")
+    expect(banner).to_contain_text(text("stage.rule.many"), use_inner_text=False)
+    expect(ada.locator(".banner")).to_be_hidden()
+    for shown in panels:
+        button(lead, "class.plan.next").last.click()
+        for page in pages:
+            expect(page.locator(f".k-panel {shown}").first).to_be_visible()
+            expect(page.get_by_text("Click an event")).to_be_hidden()
+    press(ada, "class.plan.explore")
+    expect(ada.locator(".k-panel")).to_be_hidden()
+    ada.close()
+
+    button(lead, "class.plan.next").last.click()
+    expect(wall.locator(".k-caption")).to_have_text(held.screen.words["en"])
+    wall.locator(".zt").evaluate("it => void (globalThis.tree = it)")
+    for _ in range(2):
+        coming = lead.locator(".k-preview .sb-words").inner_text()
+        lead.keyboard.press("PageDown")
+        for page in (wall, lead):
+            expect(page.locator(".k-caption")).to_have_text(coming)
+    assert wall.evaluate("tree.isConnected"), "the tree stays from press to press"
