@@ -4,17 +4,11 @@ import pytest
 
 from tests.browser.sizes import PHONE
 from tests.people.held import on_lesson
+from tests.people.learner import lesson
 from tests.people.moves import address_of, play
 from tests.simulated.expect import expect
 
 MARK = ".plan .plan-label"
-
-
-def lesson(open_page, path, **options):
-    page = open_page(path, ready=False, **options)
-    page.wait_for_selector("body.ready .l-caption")
-    page.wait_for_selector(".stage-box [data-node][aria-label]", state="attached")
-    return page
 
 
 def test_a_question_marks_a_restart_until_it_is_answered(open_page):

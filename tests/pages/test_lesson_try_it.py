@@ -5,14 +5,8 @@ import re
 
 from tests.browser.sizes import PHONE
 from tests.people.controls import large_button, text_of
+from tests.people.learner import lesson
 from tests.simulated.expect import expect
-
-
-def lesson(open_page, path, **options):
-    page = open_page(path, ready=False, **options)
-    page.wait_for_selector("body.ready .l-caption")
-    page.wait_for_selector(".stage-box [data-node][aria-label]", state="attached")
-    return page
 
 
 def try_it(open_page, address, **options):

@@ -20,6 +20,7 @@ CONTROLS = """[...document.querySelectorAll('a[href], button, input, select, sum
   .filter(el => !el.closest('.controls-middle, .brand, .top-parts'))
   .map(el => el.ariaLabel ?? el.textContent)"""
 """Without the header's links, and Back, the forward button and Pause."""
+LOADED = "performance.getEntriesByType('resource').map(file => file.name).join(' ')"
 SCRIPTS = Path(__file__).parents[2] / "static" / "js"
 
 
@@ -28,6 +29,7 @@ def test_a_room_begins_quiet_and_details_are_remembered(open_page):
     page = open_page("/live", LAPTOP)
     expect(page.locator(".invitation").first).to_be_visible()
     report_over(17, "controls", page.evaluate(CONTROLS))
+    assert not re.search("transport|details|panels", page.evaluate(LOADED))
     switch = page.locator(".site-menu").get_by_role("switch", name="Details", include_hidden=True)
     switch_details(page)
     expect(page.locator(".clock")).to_be_visible()
@@ -304,3 +306,13 @@ def test_details_add_a_messages_real_name(open_page, served):
     expect(page.locator(".flight-words")).not_to_contain_text("RequestVote")
     switch_details(page)
     page.wait_for_function("() => painted.join().includes('RequestVote')")
+
+
+def test_marks_on_a_phones_time_line_do_not_overlap(open_page, served):
+    room = room_at(served, 600, playing=False)
+    for command in ("crash n1", "restart n1", "crash n2", "restart n2"):
+        room.command(command)
+    page = open_page(room.driver, size=PHONE, script=DETAILS_ON)
+    expect(page.locator(".marks .crash")).to_have_count(1)
+    expect(page.locator(".marks .election")).to_have_count(1)
+    expect(page.locator(".marks .restart")).to_have_count(0)

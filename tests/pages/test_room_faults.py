@@ -91,6 +91,8 @@ def test_the_partition_dialog_splits_nine_in_three_and_puts_a_client_where_it_is
     page.get_by_role("group", name="c1").get_by_role("radio", name="B").check()
     page.get_by_role("button", name=text_of("stage.partition.split")).click()
     expect(page.locator(".banner")).to_contain_text("n1 n2 n3 n4 | n5 n6 n7 n8 n9 c1")
+    heal(page)
+    expect(page.locator(".bar")).to_have_count(0)
 
 
 def test_you_are_the_network(open_page, make_room):
@@ -170,3 +172,13 @@ def test_an_intervention_in_the_past_starts_a_branch_and_keeps_the_old_future(op
     page.locator(".tree button").first.click()
     expect(page.locator(f'.node.leads[data-node="{leader}"]')).to_be_visible()
     expect(page.get_by_role("button", name=text_of("stage.branch", at=1, of=2))).to_be_visible()
+
+
+def test_a_double_or_triple_click_counts_as_one(open_page, served):
+    room = room_at(served, 600, playing=True)
+    page = open_page(room.driver)
+    for node, clicks, down in (("n2", 1, 1), ("n3", 2, 2), ("n4", 3, 3), ("n2", 1, 2)):
+        disc(page, node).click(click_count=clicks)
+        expect(page.locator(".node.crashed")).to_have_count(down)
+    expect(page.locator(".menu")).to_have_count(0)
+    assert commands(room) == ["crash n2", "crash n3", "crash n4", "restart n2"]

@@ -3,6 +3,7 @@
 import pytest
 
 from tests.people.held import CONTEXT, PLAYHEAD, on_plan
+from tests.people.moves import address_of
 from tests.people.rooms import room_at
 from tests.simulated.expect import expect
 
@@ -92,3 +93,28 @@ def test_a_press_that_makes_a_room_says_that_it_waits(open_page):
         expect(page.locator(".page-notice")).to_have_text("Waiting for the server …")
     page.wait_for_url("**/rooms/**")
     expect(page.locator(".page-notice")).to_have_count(0)
+
+
+def test_a_page_says_when_the_server_can_be_reached_again(open_page):
+    page = open_page("/museum", ready=False)
+    expect(page.locator("#language")).to_be_enabled()
+    page.set_offline(True)
+    page.locator("[data-open]:visible").first.click()
+    expect(page.locator("#problem")).to_have_text("The server cannot be reached.")
+    page.set_offline(False)
+    expect(page.locator("#problem")).to_contain_text("The server is back")
+
+
+@pytest.mark.parametrize("lost", ["the-shop/recording", "break-cut$"])
+def test_a_page_that_is_cut_off_while_it_loads_comes_back(open_page, served, lost):
+    path, sign = "/lessons/the-shop", "#next"
+    if lost == "break-cut$":
+        step = served.http.get("/api/lessons/break-cut").json()["steps"][0]["id"]
+        path, sign = address_of(served, f"break-cut/{step}"), '.lm[data-state="open"]'
+    page = open_page("/healthz", ready=False)
+    with page.answering(f"/api/lessons/{lost}|^HEAD"):
+        page.goto(path)
+        expect(page.get_by_role("alert").filter(has_text="Connection lost")).to_be_visible()
+    page.complaints.clear()
+    expect(page.locator(sign).first).to_be_visible()
+    expect(page.get_by_text("Connection lost")).to_have_count(0)

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from tests.browser.sizes import LAPTOP, PHONE
+from tests.browser.sizes import LAPTOP, PHONE, WIDE
 from tests.people.controls import (
     DETAILS_ON,
     drawn,
@@ -144,3 +144,22 @@ def test_a_request_avoids_a_server_whose_crash_is_still_being_sent(open_page, ma
     line = served.hub.rooms[room.id].tree.current.timeline
     page.world.until(lambda: "on quorum" in str(line.journal))
     assert "at n2 on quorum" in str(line.journal)
+
+
+def test_a_race_begins_as_soon_as_the_other_protocol_is_there(open_page, make_room):
+    page = open_page(make_room(services=["raft", "2pc"], speed=0.1).driver, motion="reduce")
+    with page.at_once():
+        page.keyboard.press("s")
+        accept(page, text_of("invitation.race"))
+    skip_to_result(page)
+    expect(page.locator(".race tr").nth(2)).to_have_text("2PC1629none")
+
+
+@pytest.mark.parametrize("pair", sampled(["raft,3pc", "3pc,raft"], 1))
+def test_the_stuck_protocol_is_blamed_on_its_own_stage(open_page, make_room, pair):
+    room = make_room(services=["raft", "3pc"], speed=0.1)
+    page = open_room(open_page, room, f"?show={pair}", size=WIDE, motion="reduce", script=DETAILS_ON)
+    page.locator('[data-service="raft"] [data-node="n3"]').dblclick()
+    chip = page.locator(".chip:visible", has_text=text_of("stage.laws.stuck"))
+    expect(chip).to_have_count(1)
+    assert chip.evaluate("it => it.closest('.stage-box').dataset.service") == "3pc"
