@@ -26,9 +26,8 @@ def crash_by_hasty_presses(page, served):
     room = served.hub.rooms[served.make(protocol="raft", time=1_000_000)["id"]]
     page.goto(f"{served.address}/rooms/{room.id}")
     expect(page.locator(".ready .invitation[data-action$=crash-leader]")).to_be_enabled()
-    page.locator(".invitation-list .invitation").evaluate_all(
-        "all => [2, 0, 1, 0].forEach(i => all[i].click())"
-    )
+    buttons = page.locator(".invitation-list .invitation")
+    buttons.evaluate_all("all => [2, 0, 1, 0].forEach(i => all[i].click())")
     expect(page.locator(".node.crashed")).to_have_count(1)
     expect(page.locator(".caption-words")).to_contain_text("leader")
     expect(page.locator(".invitation", has_text="Heal")).to_have_count(0)

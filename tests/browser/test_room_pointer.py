@@ -15,6 +15,7 @@ from tests.people.held import PLAYHEAD
 from tests.people.room_visits import (
     commands,
     disc,
+    heal,
 )
 from tests.people.rooms import room_at
 from tests.sweeping import sampled
@@ -100,6 +101,8 @@ def test_a_mouse_hits_a_message_a_server_a_link_and_the_way_through_the_ring(ope
     (cut,) = commands(room)
     sides = [{name for name in side.split() if name.startswith("n")} for side in cut.split("|")]
     assert sorted(sides, key=len) == [{"n1", "n5"}, {"n2", "n3", "n4"}]
+    heal(page)
+    expect(page.locator("[data-wall]")).to_have_count(0)
 
 
 def test_a_servers_menu_covers_nobody_and_a_click_delivers_a_held_message(open_page, served):

@@ -145,9 +145,10 @@ TOLD_AT_ONCE = """async () => {
 }"""
 """A key, and where its page says that it leads before it could have drawn anything."""
 REDRAWN = """part => {
-  const all = {subtree: true, childList: true, characterData: true, attributes: true};
+  const all = {subtree: true, childList: true, characterData: true, attributeOldValue: true};
   window.redrawn = [];
-  new MutationObserver(changes => redrawn.push(...changes.map(({target}) => target.outerHTML ?? target.data)))
+  const isChange = it => it.type !== 'attributes' || it.oldValue !== it.target.getAttribute(it.attributeName);
+  new MutationObserver(changes => redrawn.push(...changes.filter(isChange).map(it => it.target.textContent)))
     .observe(document.querySelector(part), all);
 }"""
 

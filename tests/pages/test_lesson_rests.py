@@ -7,6 +7,7 @@ from tests.people.held import on_lesson
 from tests.people.learner import lesson
 from tests.people.moves import address_of, play
 from tests.simulated.expect import expect
+from tests.sweeping import sampled
 
 MARK = ".plan .plan-label"
 
@@ -57,10 +58,13 @@ def test_a_win_stays_where_a_participant_is_blocked(open_page, served):
 
 @pytest.mark.parametrize(
     ("challenge", "presses", "reason"),
-    [
-        ("3pc-partition/only-slow", "slow", "n1 has missed the vote of n4"),
-        ("raft-partition/depose", "followers", "n3 still reaches a majority"),
-    ],
+    sampled(
+        [
+            ("3pc-partition/only-slow", "slow", "n1 has missed the vote of n4"),
+            ("raft-partition/depose", "followers", "n3 still reaches a majority"),
+        ],
+        1,
+    ),
 )
 def test_a_lost_challenge_says_why(open_page, served, challenge, presses, reason):
     page = open_page(address_of(served, challenge), motion="reduce")

@@ -3,6 +3,7 @@
 import pytest
 
 from tests.simulated.expect import expect
+from tests.sweeping import sampled
 
 SHELVED = ("2pc", "3pc", "paxos", "raft", "zab")
 DETAILS_MARK = "stage-canvas"
@@ -40,7 +41,7 @@ def test_a_topic(open_page):
 
 @pytest.mark.parametrize(
     ("path", "holder"),
-    [("/foundations", "#one"), ("/cap", "#played [data-service=raft]"), ("/outage", "#o-player")],
+    sampled([("/foundations", "#one"), ("/cap", "#played [data-service=raft]"), ("/outage", "#o-player")], 1),
 )
 def test_a_played_scene(open_page, path, holder):
     expect_ring(open_page(path, ready=False, motion="reduce"), holder)

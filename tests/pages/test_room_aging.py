@@ -75,3 +75,4 @@ def test_share_offers_the_file_and_a_fresh_start(open_page, served):
     expect(page.locator(".node.crashed")).to_have_count(0)
     from_menu(page, "Share")
     expect(dialog.get_by_role("button", name="Copy the link")).to_be_enabled()
+    assert all(it.startswith("422") and it.endswith("/journal") for it in page.refusals())

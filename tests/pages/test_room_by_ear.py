@@ -2,6 +2,8 @@
 
 import re
 
+import pytest
+
 from app.texts import catalogue
 from tests.browser.sizes import LAPTOP
 from tests.people.controls import FIRST_ACTION, drawn, large_button
@@ -12,6 +14,8 @@ from tests.people.room_visits import enter
 from tests.people.rooms import quiet, room_at
 from tests.people.spoken import LISTENING, spoken, wait_to_hear
 from tests.simulated.expect import expect
+
+pytestmark = pytest.mark.settings(live_seed=7)  # n3 leads Raft
 
 TEXTS = catalogue("en", "hands")
 

@@ -135,7 +135,7 @@ def test_the_panel_has_the_protocols_tabs_and_the_rest_under_more(open_page, ser
     for key in ("ArrowDown", "ArrowDown", "Enter"):
         page.keyboard.press(key)
     expect(tabs).to_have_text(["Node", text_of("stage.tab.logs"), "Messages", text_of("stage.tab.laws")])
-    expect(page.get_by_role("tab", selected=True)).to_be_focused()
+    expect(page.locator('[role="tab"][aria-selected="true"]')).to_be_focused()
     expect(page.locator("#panel-laws")).to_be_visible()
     for dismiss in (lambda: page.keyboard.press("Escape"), lambda: page.locator("#panel-laws").click()):
         more.locator("summary").click()
@@ -186,15 +186,6 @@ def test_a_broken_law_reddens_the_stage_and_is_one_click_away(open_page, served)
     page.locator(".chip.laws").click()
     expect(page.locator(".caption-words")).not_to_be_empty()
     expect(page.get_by_role("tab", name=text_of("stage.tab.laws"))).to_have_attribute("aria-selected", "true")
-
-
-def test_a_broken_law_is_shown_in_the_quiet_view(open_page, served):
-    made = served.make(scenario="broadcast-ignores-positions")
-    room = served.hub.rooms[made["id"]]
-    served.inside(lambda: room.tree.current.timeline.advance(2_000_000))
-    page = open_page(made["url"], LAPTOP)
-    expect(page.locator(".chip.laws")).to_contain_text("is broken")
-    expect(page.locator(".chip.laws")).to_be_visible()
 
 
 def test_an_old_violation_is_a_link_and_its_causes_are_fetched(open_page, served):

@@ -91,8 +91,6 @@ def test_the_partition_dialog_splits_nine_in_three_and_puts_a_client_where_it_is
     page.get_by_role("group", name="c1").get_by_role("radio", name="B").check()
     page.get_by_role("button", name=text_of("stage.partition.split")).click()
     expect(page.locator(".banner")).to_contain_text("n1 n2 n3 n4 | n5 n6 n7 n8 n9 c1")
-    heal(page)
-    expect(page.locator(".bar")).to_have_count(0)
 
 
 def test_you_are_the_network(open_page, make_room):

@@ -187,7 +187,7 @@ def test_other_protocols_have_invitations_of_their_own(open_page, served):
     crashed(page, 1)
 
 
-@pytest.mark.parametrize("size", sampled([(PHONE,), (LAPTOP,)], 1))
+@pytest.mark.parametrize("size", sampled([(LAPTOP,), (PHONE,)], 1))
 def test_the_boards_controls_lead_to_a_stale_read(open_page, served, size):
     room = room_at(served, 600, playing=True, services=["quorum"], options={"quorum": {"ask": "r"}})
     page = open_room(open_page, room, size=size)
@@ -246,8 +246,8 @@ def test_heal_gives_up_its_place_under_a_resting_mouse(open_page, served):
 
 
 def test_start_over_gives_a_fresh_cluster_and_leaves_no_trail(open_page, served):
-    page = open_room(open_page, room_at(served, 600, playing=True))
-    large_button(page, "crash-leader").click()
+    page = open_room(open_page, room_at(served, 600, playing=True, services=["3pc"]))
+    large_button(page, "crash-after-votes").click()
     skip_to_result(page)
     crashed(page, 1)
     expect(page.locator(".trail-marks")).to_be_visible()
@@ -255,7 +255,6 @@ def test_start_over_gives_a_fresh_cluster_and_leaves_no_trail(open_page, served)
     expect(page.get_by_text("starting with a fresh cluster.").first).to_be_visible()
     expect(page.locator(".trail-marks")).to_be_hidden()
     crashed(page, 0)
-    expect(page.locator(".node.leads")).to_have_count(1)
 
 
 def test_the_result_of_the_previous_press_says_so(open_page):

@@ -8,14 +8,13 @@ from tests.browser.sizes import LAPTOP, PHONE, WIDE
 from tests.people.controls import (
     DETAILS_ON,
     drawn,
-    in_header,
     large_button,
     like,
     show_me,
     skip_to_result,
     text_of,
 )
-from tests.people.room_visits import CALM, open_room, side_by_side
+from tests.people.room_visits import CALM, open_room, side_by_side, tab
 from tests.people.rooms import room_at
 from tests.simulated.expect import expect
 from tests.sweeping import sampled
@@ -32,7 +31,7 @@ def test_a_tab_offers_its_pair_and_the_comparison_stays(open_page, served, size)
     show_me(page, "calculator").wait_for()
     expect(show_me(page, "page.compareOwn")).to_have_count(0)
     page.keyboard.press("Escape")
-    in_header(page, '.lens-tab:text-is("3PC")').click()
+    tab(page, "3PC").click()
     show_me(page, "page.compareOwn").click()
     page.wait_for_selector('.stage-box[data-service="2pc"]', state="attached")
     drawn(page)
@@ -58,7 +57,15 @@ def test_side_by_side_begins_with_a_question_and_each_side_has_its_choice(open_p
 
 @pytest.mark.parametrize(
     ("before", "starts_over"),
-    [("crash n1", True), ("cut n1 -> n2", True), ("request c1 put a 1 on raft", False), ("Transfer", True)],
+    sampled(
+        [
+            ("crash n1", True),
+            ("cut n1 -> n2", True),
+            ("request c1 put a 1 on raft", False),
+            ("Transfer", True),
+        ],
+        2,
+    ),
 )
 def test_a_question_begins_on_an_undisturbed_cluster(open_page, served, before, starts_over):
     room = room_at(served, 600, services=["raft", "2pc", "3pc"])

@@ -120,6 +120,7 @@ def test_a_driver_is_asked_before_a_rewind_ends_real_sessions(open_page, served,
     assert len(shared.tree) == 2
 
 
+@pytest.mark.settings(live_loopback_drives=False)
 def test_leaving_the_copy_takes_two_presses_and_can_be_undone(open_page):
     page = open_page("/live?show=raft", PHONE, script=STEP_PACE)
     Hands(page).press("crash-leader")
@@ -181,7 +182,7 @@ def use(room, events):
 
 @pytest.mark.settings(live_loopback_drives=False)
 @pytest.mark.parametrize(
-    ("journeys", "events"), sampled([(JOURNEYS[::3], 15_000), *(([it], 60_000) for it in JOURNEYS)], 1)
+    ("journeys", "events"), sampled([(JOURNEYS[:4:3], 10_000), *(([it], 60_000) for it in JOURNEYS)], 1)
 )
 def test_a_press_in_a_used_live_room_is_told_to_its_end_in_an_own_copy(open_page, served, journeys, events):
     served.inside(lambda: use(served.hub.rooms["live"], events))

@@ -131,6 +131,7 @@ def test_the_editor_merges_and_asks_only_about_a_conflict(open_page, served):
     press(second, "Take the other window’s")
     expect(field(second, 2)).to_have_value("Tres")
     expect(second.get_by_text("Saved.", exact=True)).to_be_visible()
+    assert {*first.refusals(), *second.refusals()} == {"409 POST /api/plan"}
     first.reload()
     assert [field(first, n).input_value() for n in range(3)] == ["Eins", "Dos", "Tres"]
 

@@ -47,7 +47,7 @@ def disc(page, node):
 
 
 def tab(page, name):
-    return in_header(page, f'.lens-tab:text-is("{name}")')
+    return in_header(page, ".lens-tabs").get_by_role("button", name=name, exact=True)
 
 
 def side_by_side(page):
