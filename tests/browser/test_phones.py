@@ -1,32 +1,24 @@
 """On each phone and in both languages: the picture comes first, and what one must press is in sight."""
 
-from __future__ import annotations
-
-import time
-from collections.abc import Iterable
-from typing import Any
-
 import pytest
 from playwright.sync_api import expect
 
 from app.learn.lessons.paths import paths, stops_of
 from app.learn.lessons.rounds import ROUNDS
-from tests.browser.conftest import OpenPage
-from tests.browser.pages import dress
+from tests.browser.clock import pass_time
+from tests.browser.pages import barriers, dress
 from tests.browser.phone import Phone
-from tests.browser.sizes import PHONE, PHONES, SIDEWAYS, SMALL_PHONE, Size
+from tests.browser.sizes import LAPTOP, PHONE, PHONES, SIDEWAYS, SMALL_PHONE
 from tests.learn.invent.test_guide import WINNING
-from tests.people.controls import drawn
+from tests.people.controls import drawn, text_of
 from tests.people.held import on_lesson
+from tests.people.learner import WAITING
 from tests.people.moves import DOUBLE_PRESS_MS
 from tests.people.rooms import quiet, room_at
 from tests.people.shop import buttons_for
-from tests.serving import Served
 from tests.sweeping import sampled
 
 NEXT = '[data-action="story.go"]'
-WAITING = "localStorage['quorumscope.lesson-waits'] = 'on';"
-"""Every sentence waits for a tap."""
 TABS = {
     "Raft": "raft",
     "ZAB": "zookeeper",
@@ -41,35 +33,34 @@ SHORT_PATH = [stop.lesson for stop in stops_of(paths()["short"])]
 STALL = ("stall", "stall0-bob", "stall1-anna", "stall2-anna", "stall3-bob", "leader")
 
 
-def on_every_phone(names: Iterable[str], *sample: tuple[str, Size, str]) -> Any:
+def on_every_phone(names, *sample):
     cases = [(name, size, lang) for name in names for size in PHONES for lang in ("en", "zh")]
     ids = [f"{name}-{size[0]}-{lang}" for name, size, lang in cases]
     return pytest.mark.parametrize(("name", "size", "lang"), sampled(cases, sample), ids=ids)
 
 
-def open_phone(open_page: OpenPage, path: str, size: Size, lang: str, next_button: str = NEXT) -> Phone:
+def open_phone(open_page, path, size, lang, next_button=NEXT):
     page = open_page(path, size, ready=False, script=WAITING, motion="reduce", locale=lang, has_touch=True)
     page.wait_for_selector(".ready, [data-state]")
     return Phone(page, next_button)
 
 
-def read_story(phone: Phone) -> None:
+def read_story(phone):
     phone.look()
     while phone.has(f'{NEXT}[aria-disabled="false"]'):
         phone.tap_next()
         phone.look()
 
 
-def press_in_shop(phone: Phone, name: str) -> None:
-    time.sleep(DOUBLE_PRESS_MS / 1000)
+def press_in_shop(phone, name):
+    pass_time(phone.page, DOUBLE_PRESS_MS / 1000)
     phone.tap(f'[data-do="{name}"]')
     phone.page.wait_for_selector('#shop:not([data-state="asking"])')
     read_story(phone)
 
 
-@pytest.mark.slow
-@on_every_phone(ROUNDS, ("shop-split", SMALL_PHONE, "en"), ("shop-close", SIDEWAYS, "zh"))
-def test_a_round(open_page: OpenPage, served: Served, name: str, size: Size, lang: str) -> None:
+@on_every_phone(ROUNDS, ("shop-close", SIDEWAYS, "zh"))
+def test_a_round(open_page, served, name, size, lang):
     phone = open_phone(open_page, f"/lessons/{name}", size, lang)
     step = (phone.page.locator("#shop").get_attribute("data-round") or "").split("/")[1]
     while True:
@@ -98,9 +89,8 @@ ROUTES = {
 }
 
 
-@pytest.mark.slow
 @on_every_phone(ROUTES, ("first", SMALL_PHONE, "en"))
-def test_build_it(open_page: OpenPage, name: str, size: Size, lang: str) -> None:
+def test_build_it(open_page, name, size, lang):
     phone = open_phone(open_page, "/lessons/build-it", size, lang, '[data-do="go"]')
     for turn in (*ROUTES[name], None):
         while phone.has('[data-do="go"]'):
@@ -109,11 +99,12 @@ def test_build_it(open_page: OpenPage, name: str, size: Size, lang: str) -> None
         phone.look(is_playing=False)
         if turn:
             phone.tap(f'[data-turn="{turn}"]')
+    assert barriers(phone.page) == []
     phone.expect_no_faults()
 
 
-@on_every_phone(TABS, ("Raft", SMALL_PHONE, "en"), ("3PC", SIDEWAYS, "zh"))
-def test_a_tab(open_page: OpenPage, served: Served, name: str, size: Size, lang: str) -> None:
+@on_every_phone(TABS, ("Raft", SMALL_PHONE, "en"))
+def test_a_tab(open_page, served, name, size, lang):
     services = ["paxos" if name == "2PC" else "2pc", TABS[name]]
     room = room_at(served, 2500, playing=True, services=services, nodes=5)
     quiet(room)
@@ -137,9 +128,8 @@ def test_a_tab(open_page: OpenPage, served: Served, name: str, size: Size, lang:
     phone.expect_no_faults()
 
 
-@pytest.mark.slow
 @on_every_phone(SHORT_PATH, ("raft-election", PHONE, "en"))
-def test_a_lesson_of_the_short_path(open_page: OpenPage, name: str, size: Size, lang: str) -> None:
+def test_a_lesson_of_the_short_path(open_page, name, size, lang):
     phone = open_phone(open_page, f"/lessons/{name}?path=short", size, lang, "#next")
     phone.page.locator(".first-picture").wait_for(state="detached")  # the server's, which is not to scale
     phone.tap(".l-path .primary")
@@ -155,7 +145,7 @@ def test_a_lesson_of_the_short_path(open_page: OpenPage, name: str, size: Size, 
 
 
 @on_every_phone(["raft-replication"], ("raft-replication", SMALL_PHONE, "en"))
-def test_a_student(open_page: OpenPage, served: Served, name: str, size: Size, lang: str) -> None:
+def test_a_student(open_page, served, name, size, lang):
     held = on_lesson(open_page, served, name)
     page = held.phone("Ada", locale=lang, has_touch=True)
     dress(page, size)
@@ -168,4 +158,15 @@ def test_a_student(open_page: OpenPage, served: Served, name: str, size: Size, l
     phone.look(is_playing=False)
     phone.tap(".k-way:last-child")
     expect(page.locator(".k-way:last-child")).to_have_attribute("aria-pressed", "true")
+    dress(held.lead, LAPTOP)
+    expect(held.lead.get_by_role("button", name=text_of("class.end"))).to_be_in_viewport(ratio=1)
     phone.expect_no_faults()
+
+
+def test_on_a_students_phone_the_shell_stands_under_the_tree(open_page, served):
+    held = on_lesson(open_page, served, "zk-watches", "read")
+    page = held.phone("Ada")
+    held.lead.keyboard.press("PageDown")
+    expect(page.locator(".k-panel .z-typed").last).to_be_in_viewport()
+    znode = page.locator('#stage .zt-znode[data-path="/a"]').bounding_box()
+    assert znode["y"] + znode["height"] < page.locator(".k-panel").bounding_box()["y"]

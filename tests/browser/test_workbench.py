@@ -1,21 +1,17 @@
 """The workbench: what a visitor writes runs in a frame that reaches nothing, and its room is on the stage."""
 
-from __future__ import annotations
-
 import re
 import threading
-from collections.abc import Iterator
 from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from typing import Any
 
 import pytest
-from playwright.sync_api import Browser, Page, expect
+from playwright.sync_api import expect
 
-from tests.browser.conftest import PATIENCE_MS, OpenPage, complains
+from tests.browser.conftest import complains
+from tests.browser.pages import PATIENCE_MS
 from tests.browser.sizes import LAPTOP, PHONE, WIDE
 from tests.people.controls import at_rest, from_menu, text_of
-from tests.serving import Served
 
 START_MS = 4 * PATIENCE_MS
 """How long Python may take to start where many tests run at once."""
@@ -45,18 +41,18 @@ print("origin:", js.origin)
 
 
 @pytest.fixture
-def mock() -> Iterator[tuple[str, list[str]]]:
+def mock():
     """A server of the test's own: its address, and what it was asked for."""
-    asked: list[str] = []
+    asked = []
 
     class Handler(BaseHTTPRequestHandler):
-        def do_GET(self) -> None:
+        def do_GET(self):
             asked.append(self.path)
             self.send_response(200)
             self.send_header("Access-Control-Allow-Origin", "*")
             self.end_headers()
 
-        def log_message(self, *_: Any) -> None: ...
+        def log_message(self, *_): ...
 
     server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
     threading.Thread(target=server.serve_forever, daemon=True).start()
@@ -65,7 +61,7 @@ def mock() -> Iterator[tuple[str, list[str]]]:
     server.server_close()
 
 
-def change(page: Page, old: str, new: str, press: str = "") -> None:
+def change(page, old, new, press=""):
     """As somebody does who types, and at once presses that button. Without `old`, all is replaced."""
     page.evaluate(
         """([old, new_, press]) => {
@@ -88,12 +84,12 @@ BESIDE = """['.cm-line', '.cm-lineNumbers .cm-gutterElement:not(:first-child)'].
 class Workbench:
     """One page for all tests: Python takes seconds to start. A test that fails leaves it to no other."""
 
-    def __init__(self, browser: Browser, address: str) -> None:
+    def __init__(self, browser, address):
         self.browser, self.address = browser, address
-        self.free: list[Page] = []
-        self.complaints: list[str] = []
+        self.free = []
+        self.complaints = []
 
-    def open(self) -> Page:
+    def open(self):
         page = self.browser.new_context().new_page()
         page.on("pageerror", lambda error: self.complaints.append(str(error)))
         page.on("console", lambda said: complains(said) and self.complaints.append(said.text))
@@ -102,7 +98,7 @@ class Workbench:
         return page
 
     @contextmanager
-    def begin(self, what: str) -> Iterator[Page]:
+    def begin(self, what):
         """Somebody chooses that to begin with. It complains of nothing but what visitors' code is refused."""
         self.complaints.clear()
         page = self.free.pop() if self.free else self.open()
@@ -118,21 +114,20 @@ class Workbench:
 
 
 @pytest.fixture(scope="module")
-def workbench(browser: Browser, served: Served) -> Iterator[Workbench]:
+def workbench(browser, served):
     workbench = Workbench(browser, served.address)
     yield workbench
     for page in workbench.free:
         page.context.close()
 
 
-def without_python(page: Page, address: str) -> None:
+def without_python(page, address):
     """The page at that address, to which Python never comes."""
     page.route("**/pyodide*", lambda _: None)
     page.goto(address)
 
 
-@pytest.mark.slow
-def test_the_first_protocol_is_seen_before_python_has_come(open_page: OpenPage, served: Served) -> None:
+def test_the_first_protocol_is_seen_before_python_has_come(open_page, served):
     page = open_page("/healthz", ready=False)
     without_python(page, f"{served.address}/workbench")
     clock = page.locator(".ready .clock")
@@ -141,7 +136,7 @@ def test_the_first_protocol_is_seen_before_python_has_come(open_page: OpenPage, 
     expect(page.locator(".bench-state")).to_have_class("bench-state starting")
 
 
-def test_what_is_written_runs_and_reaches_nothing(workbench: Workbench, mock: tuple[str, list[str]]) -> None:
+def test_what_is_written_runs_and_reaches_nothing(workbench, mock):
     address, asked = mock
     with workbench.begin("ring") as page:
         state, note = page.locator(".bench-state"), page.locator(".cm-note")
@@ -178,8 +173,7 @@ def test_what_is_written_runs_and_reaches_nothing(workbench: Workbench, mock: tu
         assert not asked
 
 
-@pytest.mark.slow
-def test_what_is_sent_to_others_runs_when_they_want_it(workbench: Workbench, open_page: OpenPage) -> None:
+def test_what_is_sent_to_others_runs_when_they_want_it(workbench, open_page):
     with workbench.begin("ring") as page:
         change(page, 's.value = "token"', 's.value = "token"\n        print("mine")', "[data-bench=link]")
         expect(page).to_have_url(re.compile("#code="))
@@ -200,8 +194,7 @@ def test_what_is_sent_to_others_runs_when_they_want_it(workbench: Workbench, ope
     expect(state).to_have_class("bench-state starting")
 
 
-@pytest.mark.slow
-def test_the_first_protocol_is_broken_and_the_story_waits_for_its_reader(workbench: Workbench) -> None:
+def test_the_first_protocol_is_broken_and_the_story_waits_for_its_reader(workbench):
     with workbench.begin("ring") as page:
         judge, words, go = (
             page.locator(name) for name in ("[data-bench=judge]", ".caption-words", ".forward-button")
@@ -229,8 +222,7 @@ def test_the_first_protocol_is_broken_and_the_story_waits_for_its_reader(workben
         expect(page.locator(".bench-hunt")).to_contain_text("You haven’t defined any laws yet")
 
 
-@pytest.mark.slow
-def test_all_that_can_happen_to_a_protocol_is_a_map(workbench: Workbench) -> None:
+def test_all_that_can_happen_to_a_protocol_is_a_map(workbench):
     with workbench.begin("ring") as page:
         there = page.locator(".bench-map .m-dot[data-at='2']")
         page.get_by_role("button", name="Map", exact=True).click()
@@ -244,18 +236,17 @@ def test_all_that_can_happen_to_a_protocol_is_a_map(workbench: Workbench) -> Non
         expect(page.locator(".cm-note")).to_contain_text("s.value is modified in place")
 
 
-KEPT = "async () => (await (await caches.open('quorumscope-workbench')).keys()).length"
+UNTIL_KEPT = """async () => {
+  const cache = await caches.open('quorumscope-workbench');
+  while (!(await cache.keys()).length) await new Promise(requestAnimationFrame);
+}"""
 
 
-@pytest.mark.slow
-def test_a_later_visit_finds_what_was_written_and_begins_with_the_python_that_was_kept(
-    workbench: Workbench,
-) -> None:
+def test_a_later_visit_finds_what_was_written_and_begins_with_the_python_that_was_kept(workbench):
     with workbench.begin("ring") as page:
         change(page, "Span(40_000)", "Span(20_000)")
-        while not page.evaluate(KEPT):
-            page.wait_for_timeout(100)
-        said: list[str] = []
+        page.evaluate(UNTIL_KEPT)
+        said = []
         page.on("console", lambda message: said.append(message.text))
         page.reload()
         state = page.locator(".bench-state")
@@ -290,8 +281,7 @@ LOOP = "while s.promised: pass"
 """Where a lower number comes, which only a check brings about."""
 
 
-@pytest.mark.slow
-def test_a_lab_tells_what_is_wrong_and_remembers_what_is_solved(workbench: Workbench) -> None:
+def test_a_lab_tells_what_is_wrong_and_remembers_what_is_solved(workbench):
     with workbench.begin("#lab=acceptor/") as page:
         said, note, check = (page.locator(name) for name in (".task-said", ".cm-note", "[data-bench=check]"))
         page.set_viewport_size({"width": LAPTOP[0], "height": LAPTOP[1]})

@@ -120,3 +120,13 @@ def type_move(page: Page, move: str) -> None:
                 page.keyboard.press("Tab")
         assert page.evaluate("document.activeElement.dataset.do") == name
         page.keyboard.press("Enter")
+
+
+def solve(page: Page, served: Served) -> str:
+    """Type the solution of the round on screen, and return the kind of its ending. No move may be refused."""
+    state = rest(page)
+    for move in solution_of(page, served):
+        type_move(page, move)
+        state = rest(page)
+        assert not page.locator(".is-note").all_inner_texts(), move
+    return state

@@ -1,25 +1,17 @@
 """CAP and BASE: the runs side by side, and the cluster in one's own hand."""
 
-from __future__ import annotations
-
 import re
 
-import pytest
-from playwright.sync_api import Page, expect
-
-from tests.browser.conftest import OpenPage
-from tests.browser.pages import check_looks
-from tests.browser.sizes import PHONE, WIDE
-from tests.serving import Served
+from tests.simulated.expect import expect
 
 KEYS = re.compile(r"\b(?:home|pages|player|cap)\.[a-z0-9][\w.-]*|\{\w+\}")
 
 
-def wait_for_the_run(page: Page) -> None:
+def wait_for_the_run(page):
     page.locator("#played .f-stage .node").first.wait_for()
 
 
-def test_the_recorded_run_is_told_side_by_side(open_page: OpenPage) -> None:
+def test_the_recorded_run_is_told_side_by_side(open_page):
     page = open_page("/cap", ready=False)
     wait_for_the_run(page)
     page.get_by_role("button", name="Three pieces").click()
@@ -36,7 +28,7 @@ def test_the_recorded_run_is_told_side_by_side(open_page: OpenPage) -> None:
     expect(page.locator("body")).to_have_class(re.compile(r"\bpair\b"))
 
 
-def test_a_cluster_in_ones_own_hand(served: Served, open_page: OpenPage) -> None:
+def test_a_cluster_in_ones_own_hand(served, open_page):
     page = open_page("/cap", ready=False)
     hand = page.locator("#hand")
     hand.get_by_label("The consistent store").select_option("zab")
@@ -63,13 +55,10 @@ def test_a_cluster_in_ones_own_hand(served: Served, open_page: OpenPage) -> None
     assert line.view()["network"]["groups"] == []
 
 
-@pytest.mark.slow
-def test_it_fits_and_has_no_barriers(open_page: OpenPage) -> None:
+def test_it_speaks_both_languages_in_place(open_page):
     page = open_page("/cap", ready=False, locale="zh-CN")
     wait_for_the_run(page)
     assert KEYS.findall(page.locator("body").inner_text()) == []
-    page.locator("#played .f-play").click()
-    check_looks(page, (WIDE, "dark"), (PHONE, "light"))
     page.locator("#language").click()
     expect(page.locator("h1")).to_have_text("CAP: what do you give up?")
-    expect(page.locator("main")).not_to_have_text(re.compile("[\u4e00-\u9fff]"), use_inner_text=True)
+    expect(page.locator("main")).not_to_have_text(re.compile("[\u4e00-\u9fff]"))

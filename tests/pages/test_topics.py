@@ -1,17 +1,14 @@
-"""The topics' pages: a rule's run plays with one press, and each page prints on one sheet."""
-
-import re
+"""The topics' pages: a rule's run plays with one press."""
 
 import pytest
-from playwright.sync_api import expect
 
-from app.learn.topics.source import summaries, topics
+from app.learn.topics.source import topics
 from app.sim.scenario import shipped_scenario
-from tests.browser.conftest import OpenPage
 from tests.people.controls import text_of
+from tests.simulated.expect import expect
 
 
-def test_one_press_plays_the_run_without_a_rule(open_page: OpenPage) -> None:
+def test_one_press_plays_the_run_without_a_rule(open_page):
     raft = topics()["raft"]
     page = open_page(raft.address, ready=False)
     expect(page.locator("#print")).to_be_enabled()
@@ -33,7 +30,7 @@ def test_one_press_plays_the_run_without_a_rule(open_page: OpenPage) -> None:
     expect(page.locator(".tp-question")).to_have_text(raft.question["zh"])
 
 
-def test_zookeepers_runs_show_the_tree_and_the_answers_in_the_order_asked(open_page: OpenPage) -> None:
+def test_zookeepers_runs_show_the_tree_and_the_answers_in_the_order_asked(open_page):
     page = open_page("/topics/zookeeper", ready=False)
     expect(page.locator("#print")).to_be_enabled()
     page.locator("#rule-fifo a").click()
@@ -42,19 +39,6 @@ def test_zookeepers_runs_show_the_tree_and_the_answers_in_the_order_asked(open_p
     expect(page.locator(".tp-told li")).to_have_text(["c1 saved /a = new", "c1 read /a = old"])
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("lang", ["en", "zh"])
-def test_each_page_prints_on_two_sides_of_a4(open_page: OpenPage, lang: str) -> None:
-    page = open_page("/topics", ready=False)
-    page.emulate_media(media="print")
-    home = page.url.partition("/topics")[0]
-    for it in summaries():
-        page.goto(f"{home}{it.address}?lang={lang}")
-        expect(page.locator("#print")).to_be_enabled()
-        assert len(re.findall(rb"/Type /Page\b", page.pdf(format="A4"))) in (1, 2), it.id
-
-
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "answers", "evidence"),
     [

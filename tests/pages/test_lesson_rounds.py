@@ -1,19 +1,15 @@
 """The unlisted rounds of *Break it*, which are played in rooms. The listed ones are in test_shop_game.py."""
 
-from __future__ import annotations
-
+import asyncio
 import re
-from urllib.parse import urljoin
 
+import httpx
 import pytest
-from playwright.sync_api import Route, expect
 
-from tests.browser.conftest import OpenPage
-from tests.browser.pages import barriers
-from tests.browser.sizes import PHONE
 from tests.people.held import CONTEXT, on_lesson
 from tests.people.moves import address_of, play
-from tests.serving import Served
+from tests.simulated.expect import expect
+from tests.sweeping import sampled
 
 PRESSES = {
     "break-crash/stop": "@n3 order @n1",
@@ -29,7 +25,8 @@ PRESSES = {
 }
 
 
-def test_a_link_to_a_released_round_is_won_and_leads_on(open_page: OpenPage) -> None:
+@pytest.mark.basic
+def test_a_link_to_a_released_round_is_won_and_leads_on(open_page):
     page = open_page("/lessons/break-crash?challenge=stop#stop", ready=False)
     page.locator(".l-challenge .l-button").click()
     page.wait_for_url("**/rooms/**")
@@ -38,15 +35,13 @@ def test_a_link_to_a_released_round_is_won_and_leads_on(open_page: OpenPage) -> 
     expect(page.locator("a#next")).to_have_attribute("href", "/lessons/break-cut")
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("challenge", PRESSES)
-def test_every_released_challenge_is_won(open_page: OpenPage, served: Served, challenge: str) -> None:
+@pytest.mark.parametrize("challenge", sampled(PRESSES, ["break-quorum/stale"]))
+def test_every_released_challenge_is_won(open_page, served, challenge):
     page = open_page(address_of(served, challenge), motion="reduce")
     assert play(page, PRESSES[challenge]) == "won", page.locator(".lm").inner_text()
 
 
-@pytest.mark.slow
-def test_a_failed_attempt_says_why_and_the_second_brings_a_hint(open_page: OpenPage, served: Served) -> None:
+def test_a_failed_attempt_says_why_and_the_second_brings_a_hint(open_page, served):
     page = open_page(address_of(served, "break-2pc/freeze"))
     assert play(page, "n1") == "lost"
     expect(page.locator(".lm-said")).to_contain_text("Too early")
@@ -54,15 +49,21 @@ def test_a_failed_attempt_says_why_and_the_second_brings_a_hint(open_page: OpenP
     assert play(page, "again n2") == "lost"
     expect(page.locator(".lm-said")).to_contain_text("Crash the one that decides")
     expect(page.locator(".la-hints")).to_contain_text("Next step")
+    assert play(page, "again > > > n1") == "lost"
+    expect(page.locator(".lm-said")).to_contain_text("Too late")
+    assert play(page, "again > > n2") == "lost"
     assert play(page, "again > > n1") == "won"
 
 
-@pytest.mark.slow
-def test_no_button_flashes_up_after_try_again(open_page: OpenPage, served: Served) -> None:
+def test_a_round_has_no_keys_of_the_room_and_no_button_flashes_up_after_try_again(open_page, served):
     page = open_page(address_of(served, "break-cut/twice"), motion="reduce")
     play(page)
-    page.get_by_role("button", name="Cut off n4 and n5").click()
+    page.keyboard.press("1")
+    page.keyboard.press("c")  # in the whole room, that crashes n1
+    page.get_by_role("button", name="Cut off n4 and n5").press("Enter")
     assert play(page) == "lost"
+    expect(page.locator(".node.crashed")).to_have_count(0)
+    expect(page.get_by_role("button", name="Try again")).to_be_focused()
     page.evaluate("""() => {
       const bar = document.querySelector('.lm');
       window.offered = new Set();
@@ -73,23 +74,7 @@ def test_no_button_flashes_up_after_try_again(open_page: OpenPage, served: Serve
     assert page.evaluate("[...offered]") == page.locator(".lm button").all_text_contents()
 
 
-@pytest.mark.slow
-def test_a_round_is_played_by_keyboard_on_a_phone_in_chinese(open_page: OpenPage, served: Served) -> None:
-    page = open_page(address_of(served, "break-cut/twice"), size=PHONE, locale="zh-CN")
-    play(page)
-    page.keyboard.press("1")
-    page.keyboard.press("c")  # in the whole room, that crashes n1
-    page.get_by_role("button", name="断开 n4 和 n5").press("Enter")
-    assert play(page) == "lost"
-    expect(page.locator(".node.crashed")).to_have_count(0)
-    expect(page.get_by_role("button", name="再试一次")).to_be_focused()
-    for part in (".la-task", ".lm-said", ".la-return"):
-        expect(page.locator(part)).to_be_in_viewport(ratio=1)
-    assert barriers(page) == []
-
-
-@pytest.mark.slow
-def test_the_tree_shows_whose_znodes_wait_for_the_lock(open_page: OpenPage, served: Served) -> None:
+def test_the_tree_shows_whose_znodes_wait_for_the_lock(open_page, served):
     page = open_page(address_of(served, "break-lock/jam"))
     owners = page.locator('.zt-client[data-phase=""]')
     expect(owners).to_contain_text(["till1", "till2"])
@@ -97,17 +82,7 @@ def test_the_tree_shows_whose_znodes_wait_for_the_lock(open_page: OpenPage, serv
     expect(owners).to_have_text([re.compile("till2")])
 
 
-@pytest.mark.slow
-def test_a_late_crash_is_explained_and_each_try_begins_anew(open_page: OpenPage, served: Served) -> None:
-    page = open_page(address_of(served, "break-2pc/freeze"))
-    assert play(page, "> > > n1") == "lost"
-    expect(page.locator(".lm-said")).to_contain_text("Too late")
-    assert play(page, "again > > n2") == "lost"
-    assert play(page, "again > > n1") == "won"
-
-
-@pytest.mark.slow
-def test_money_is_seen_to_vanish(open_page: OpenPage, served: Served) -> None:
+def test_money_is_seen_to_vanish(open_page, served):
     page = open_page(address_of(served, "break-3pc/split"))
     play(page, "> >")
     expect(page.locator(".stage-box").get_by_text("2000 in all").first).to_be_visible()
@@ -115,16 +90,20 @@ def test_money_is_seen_to_vanish(open_page: OpenPage, served: Served) -> None:
     expect(page.locator(".stage-box").get_by_text("1600 in all").first).to_be_visible()
 
 
-@pytest.mark.slow
-def test_a_read_that_waits_for_all_replicas_fails(open_page: OpenPage, served: Served) -> None:
+def test_a_read_that_waits_for_all_replicas_fails(open_page, served):
     page = open_page(address_of(served, "break-quorum/prevent"))
     assert play(page, "three") == "open"
     expect(page.locator(".lm-said")).to_contain_text("one slow link")
     assert play(page, "two") == "won"
 
 
-@pytest.mark.slow
-def test_a_class_has_the_buttons_of_a_round(open_page: OpenPage, served: Served) -> None:
+def test_the_chosen_ballot_keeps_its_words(open_page, served):
+    page = open_page(address_of(served, "break-paxos/twice"))
+    assert play(page, "secret bob") == "won"
+    expect(page.locator(".shelf .cell", has_text="Anna").first).to_be_visible()
+
+
+def test_a_class_has_the_buttons_of_a_round(open_page, served):
     taught = on_lesson(open_page, served, "break-quorum", "prevent")
     ada = taught.phone("Ada")
     taught.play_at_reading_pace()
@@ -136,8 +115,7 @@ def test_a_class_has_the_buttons_of_a_round(open_page: OpenPage, served: Served)
     expect(taught.lead.get_by_text("Solved: 1 of 1")).to_be_visible()
 
 
-@pytest.mark.slow
-def test_in_a_class_a_button_waits_for_its_condition(open_page: OpenPage, served: Served) -> None:
+def test_in_a_class_a_button_waits_for_its_condition(open_page, served):
     taught = on_lesson(open_page, served, "break-paxos", "twice")
     ada = taught.phone("Ada")
     taught.play_at_reading_pace()
@@ -150,22 +128,17 @@ def test_in_a_class_a_button_waits_for_its_condition(open_page: OpenPage, served
     expect(ada.locator(".cut-link").first).to_be_attached()
 
 
-@pytest.mark.slow
-def test_a_round_shows_none_of_the_rooms_buttons_while_it_loads(open_page: OpenPage, served: Served) -> None:
-    page = open_page("/", ready=False)
-    held: list[Route] = []
-    page.route("**/api/lessons/break-2pc*", lambda route: held.append(route))
-    page.goto(urljoin(page.url, address_of(served, "break-2pc/freeze")))
-    page.wait_for_selector("body.ready .invitation", state="attached")
-    expect(page.locator(".invitation:visible, .top-left:visible")).to_have_count(0)
-    while not held:
-        page.wait_for_timeout(50)
-    held[0].fulfill(json={})  # without its lesson, it is a room
-    expect(page.locator(".invitation").first).to_be_visible()
+def test_a_round_shows_none_of_the_rooms_buttons_while_it_loads(open_page, served):
+    page = open_page("/healthz", ready=False)
+    may_answer = asyncio.Event()
 
+    async def late_and_empty(_):
+        await may_answer.wait()
+        return httpx.Response(200, json={})
 
-@pytest.mark.slow
-def test_the_chosen_ballot_keeps_its_words(open_page: OpenPage, served: Served) -> None:
-    page = open_page(address_of(served, "break-paxos/twice"))
-    assert play(page, "secret bob") == "won"
-    expect(page.locator(".shelf .cell", has_text="Anna").first).to_be_visible()
+    with page.routed("/api/lessons/break-2pc[^/]*$", late_and_empty):
+        page.goto(address_of(served, "break-2pc/freeze"))
+        page.wait_for_selector("body.ready .invitation", state="attached")
+        assert page.locator(".invitation:visible, .top-left:visible").count() == 0
+        may_answer.set()  # without its lesson, it is a room
+        expect(page.locator(".invitation").first).to_be_visible()

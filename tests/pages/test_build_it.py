@@ -1,52 +1,27 @@
 """*Build it*, from the first rule to a friend's link."""
 
-from __future__ import annotations
-
 import pytest
-from playwright.sync_api import Browser, Page, expect
 
 from app.texts import catalogue
-from tests.browser.conftest import OpenPage
-from tests.browser.pages import barriers
 from tests.browser.sizes import PHONE
 from tests.learn.invent.test_guide import WINNING
+from tests.people.build_it import WATCH, begin, choose
 from tests.people.controls import in_header
-from tests.serving import Served
-from tests.teach.courses.term import Term
+from tests.simulated.expect import expect
 
 TEXTS = catalogue("en", "build")
-WATCH = """() => {
-  const outcomes = [];
-  for (let go; (go = document.querySelector('[data-do="go"]')); go.click())
-    outcomes.push(document.querySelector('#build').dataset.state);
-  return outcomes.filter(it => it !== 'telling');
-}"""
-SHOW_NEW_SPRITES = "document.getAnimations().forEach(it => it.playState === 'paused' && it.finish())"
-"""A sprite enters with an animation, which `FEW_FRAMES` holds at its invisible beginning."""
+DUEL = ("stall", "stall0-anna", "stall0-bob", "stall1-anna", "stall2-anna", "stall3-bob", "leader")
 
 
-def begin(page: Page) -> None:
-    """Press on through the ordinary sale, to the first question."""
-    page.locator('[data-do="go"]').wait_for()
-    assert page.evaluate(WATCH) == ["intro"]
-
-
-def choose(page: Page, turn: str) -> list[str]:
-    """Choose with the keyboard, press on to the next question, and return how each attack ended."""
-    page.locator(f'[data-turn="{turn}"]').press("Enter")
-    expect(page.locator('[data-do="go"]')).to_be_focused()
-    outcomes: list[str] = page.evaluate(WATCH)
-    return outcomes
-
-
-def test_paxos_is_invented_stalled_changed_and_passed_on(open_page: OpenPage, served: Served) -> None:
+@pytest.mark.basic
+def test_paxos_is_invented_and_stalled(open_page):
     page = open_page("/lessons/shop-post", PHONE, ready=False)
     page.locator(".sp-build").click()
     begin(page)
     assert choose(page, "need-boss") == ["stuck"]
     assert choose(page, "need-deputy") == ["held", "twice"]
     expect(page.locator(".bi-buttons")).to_be_focused()
-    page.goto(f"{served.address}/lessons/build-it")
+    page.goto("/lessons/build-it")
     expect(page.locator(".is-tried")).to_contain_text(TEXTS["build.stamp.twice"])
     page.locator('[data-turn="need-two"]').press("Enter")
     page.reload()
@@ -56,7 +31,6 @@ def test_paxos_is_invented_stalled_changed_and_passed_on(open_page: OpenPage, se
     page.locator('[data-do="undo"]').click()
     in_header(page, '[data-attack="crash"]').click()
     assert page.evaluate(WATCH) == ["held"]
-    assert not barriers(page)
     assert choose(page, "conflict-rank") == ["held", "stuck"]
     expect(page.locator("#sentence")).to_have_text(TEXTS["build.conclusion.conflict"])
     expect(page.locator(".bi-buttons button")).to_have_count(1)
@@ -68,18 +42,19 @@ def test_paxos_is_invented_stalled_changed_and_passed_on(open_page: OpenPage, se
     expect(page.locator('[data-state="telling"] .primary[data-do="go"]')).to_be_visible()  # it waits
     expect(page.locator(".bi-picture")).not_to_contain_text(TEXTS["build.picture.proposer"])
     assert page.evaluate(WATCH) == ["held", "won", "won"]
-    page.evaluate(SHOW_NEW_SPRITES)
     for role in ("proposer", "acceptors"):
         expect(page.locator(".bi-picture")).to_contain_text(TEXTS[f"build.picture.{role}"])
     expect(page.locator("#sentence")).to_have_text(TEXTS["build.won"])
     expect(page.locator(".bi-card b")).to_have_count(len(WINNING))
     page.locator('[data-do="share"]').click()
     expect(page.locator(".bi-note")).to_contain_text("2 wrong turns")
-    duel = ("stall", "stall0-anna", "stall0-bob", "stall1-anna", "stall2-anna", "stall3-bob", "leader")
-    assert [it for turn in duel for it in choose(page, turn) if it != "open"] == ["missed", "stalled"]
+    assert [it for turn in DUEL for it in choose(page, turn) if it != "open"] == ["missed", "stalled"]
     links = [it.get_attribute("href") for it in page.locator(".bi-onward a:visible").all()]
     assert links == ["/live?show=paxos", "/lessons/raft-election?path=raft"]
 
+
+def test_a_changed_design_is_passed_on_without_its_result(open_page):
+    page = open_page(f"/lessons/build-it?path={','.join([*WINNING, *DUEL])}", PHONE, ready=False)
     page.locator('[data-do="free"]').click()
     in_header(page, '[data-card="answered"] select').select_option("none")
     expect(page.locator(".bi-lamp.broken")).to_have_attribute("data-lamp", "twice")
@@ -90,22 +65,24 @@ def test_paxos_is_invented_stalled_changed_and_passed_on(open_page: OpenPage, se
     expect(page.locator(".bi-lamp.broken")).to_have_count(0)
     page.locator('[data-do="go"]').click()
     expect(page.locator(".bi-lamp.broken")).to_have_count(1)
-    assert not barriers(page)
-    assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
-    page.goto(f"{served.address}/lessons/build-it?path=need-two,conflict-undo,conflict-rank,conflict-switch")
+
+
+def test_a_link_is_followed_as_far_as_it_can_be_played(open_page):
+    path = "need-two,conflict-undo,conflict-rank,conflict-switch"
+    page = open_page(f"/lessons/build-it?path={path}", ready=False)
     expect(page.locator("#sentence")).to_have_text(TEXTS["build.question.ask"])
-    page.goto(f"{served.address}/lessons/build-it?path=need-two,pick-higher&design=x")
+    page.goto("/lessons/build-it?path=need-two,pick-higher&design=x")
     expect(page.locator(".bi-note")).to_have_text(TEXTS["build.bad-link"])
     expect(page.locator("#sentence")).to_have_text(TEXTS["build.question.conflict"])
 
 
-def test_the_win_outlasts_starting_over(open_page: OpenPage, served: Served) -> None:
+def test_the_win_outlasts_starting_over(open_page):
     path = ["need-all", *WINNING]
     page = open_page(f"/lessons/build-it?path={','.join(path[:-1])}", ready=False)
     choose(page, path[-1])
     in_header(page, '[data-do="restart"]').click()
     for shown in (path, WINNING):
-        page.goto(f"{served.address}/lessons")
+        page.goto("/lessons")
         page.locator("#build.done .le-go").click()
         expect(page.locator("#sentence")).to_have_text(TEXTS["build.won"])
         assert page.url.endswith(f"?path={','.join(shown)}")
@@ -113,22 +90,6 @@ def test_the_win_outlasts_starting_over(open_page: OpenPage, served: Served) -> 
         page.evaluate("localStorage.removeItem('quorumscope.progress.game:build-it/win')")
 
 
-@pytest.mark.slow
-def test_it_is_handed_in_as_an_assignment(browser: Browser, served: Served) -> None:
-    course = Term(served)
-    course.assign("challenge:build-it/paxos")
-    with browser.new_page(locale="en-GB") as page:
-        page.goto(f"{served.address}/course/{course.id}")
-        page.get_by_label("Your name").fill("Ada")
-        page.get_by_role("button", name="Join", exact=True).click()
-        page.locator('a[href*="/lessons/build-it?"]').click()
-        begin(page)
-        for turn in ("need-all", *WINNING):
-            choose(page, turn)
-        expect(page.locator(".assigned")).to_contain_text("submitted and recorded")
-
-
-@pytest.mark.slow
 def test_a_rule_that_changes_with_another_is_told(open_page):
     page = open_page("/lessons/build-it?design=two-switch-two-finish-number-promise-higher", ready=False)
     page.locator('[data-card="late"] select').select_option("lease")

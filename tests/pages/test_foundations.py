@@ -1,36 +1,25 @@
 """Foundations of the course: the runs that are played, and what people try out."""
 
-from __future__ import annotations
-
 import re
-
-import pytest
-from playwright.sync_api import Page, Route, expect
 
 from app.sim.expectations import run_scenario
 from app.sim.scenario import shipped_scenario
-from tests.browser.conftest import OpenPage
-from tests.browser.pages import check_looks, dress
-from tests.browser.sizes import PHONE, WIDE
+from tests.browser.sizes import PHONE
 from tests.people.controls import at_rest
-from tests.serving import Served
+from tests.simulated.expect import expect
 
 KEYS = re.compile(r"\b(?:home|pages|player|foundations)\.[a-z0-9][\w.-]*|\{\w+\}")
 
 
-# --- what is played -----------------------------------------------------------------------------------------
-
-
-def come_to(page: Page, scene: str) -> None:
-    page.locator(f"#{scene} .f-area").scroll_into_view_if_needed()
+def come_to(page, scene):
     page.locator(f"#{scene} .f-stage .node").first.wait_for()
 
 
-def to_the_end(page: Page, scene: str) -> None:
+def to_the_end(page, scene):
     page.locator(f"#{scene} .f-scrub").press("End")
 
 
-def test_a_scene_plays_a_real_run_and_another_when_asked(open_page: OpenPage) -> None:
+def test_a_scene_plays_a_real_run_and_another_when_asked(open_page):
     page = open_page("/foundations", ready=False)
     come_to(page, "one")
     before = page.locator("#one .f-scrub").input_value()
@@ -42,13 +31,9 @@ def test_a_scene_plays_a_real_run_and_another_when_asked(open_page: OpenPage) ->
     end = run_scenario(one).events
     answered = sum(rule == "answered" for e in end if e.node == "c1" for rule, _ in e.why)
     expect(page.locator("#one .f-served li").first).to_contain_text(f"c1 {answered} answered")
-    asked: list[Route] = []
-    page.route("**/recording", lambda route: asked.append(route))
-    page.locator("#one .f-area").evaluate("el => el.scrollIntoView({block: 'center'})")  # unseen, it stops
-    with page.expect_request("**/recording"):
+    with page.holding("/recording$"):
         page.get_by_role("button", name="Three servers", exact=True).click()
-    dress(page, (1000, 1100))  # draws again what is still shown, which does not stop the next run
-    asked[0].continue_()
+        page.change_device(size=(1000, 1100))  # draws what is still shown, which does not stop the next run
     expect(page.locator("#one .f-stage .node")).to_have_count(3)
     expect(page.locator("#one .f-play")).to_have_attribute("aria-label", "Pause")
     to_the_end(page, "one")
@@ -56,8 +41,7 @@ def test_a_scene_plays_a_real_run_and_another_when_asked(open_page: OpenPage) ->
     expect(page.locator("#one .node.leads")).to_have_count(1)
 
 
-@pytest.mark.slow
-def test_where_motion_is_not_wanted_it_waits_to_be_asked(open_page: OpenPage) -> None:
+def test_where_motion_is_not_wanted_it_waits_to_be_asked(open_page):
     page = open_page("/foundations", ready=False, motion="reduce")
     come_to(page, "one")
     before = at_rest(page, "document.querySelector('#one .f-scrub').value")
@@ -67,8 +51,7 @@ def test_where_motion_is_not_wanted_it_waits_to_be_asked(open_page: OpenPage) ->
     page.wait_for_function("old => document.querySelector('#one .f-scrub').value !== old", arg=before)
 
 
-@pytest.mark.slow
-def test_a_scene_goes_on_as_a_room(served: Served, open_page: OpenPage) -> None:
+def test_a_scene_goes_on_as_a_room(served, open_page):
     page = open_page("/foundations", ready=False)
     page.locator("#crash").get_by_role("button", name="Two of three").click()
     page.locator("#crash .f-room").click()
@@ -78,11 +61,9 @@ def test_a_scene_goes_on_as_a_room(served: Served, open_page: OpenPage) -> None:
     assert config.scenario == "42-course-two-crash"
 
 
-@pytest.mark.slow
-def test_what_a_client_can_know_is_guessed_before_the_curtain_rises(open_page: OpenPage) -> None:
+def test_what_a_client_can_know_is_guessed_before_the_curtain_rises(open_page):
     page = open_page("/foundations", ready=False)
     scene = page.locator("#outcomes")
-    scene.locator(".f-area").scroll_into_view_if_needed()
     scene.locator(".client").wait_for()
     for number, guess, verdict in (
         ("2", "… has happened", "Right."),
@@ -97,8 +78,7 @@ def test_what_a_client_can_know_is_guessed_before_the_curtain_rises(open_page: O
     expect(scene.locator(".f-so")).to_contain_text("x = 7 is stored on disk at n1.")  # though it has failed
 
 
-@pytest.mark.slow
-def test_disks_die_until_the_word_is_gone(open_page: OpenPage) -> None:
+def test_disks_die_until_the_word_is_gone(open_page):
     page = open_page("/foundations", ready=False)
     coded = page.locator("#disks figure").nth(1)
     for i in range(4):
@@ -109,8 +89,7 @@ def test_disks_die_until_the_word_is_gone(open_page: OpenPage) -> None:
     expect(coded.locator(".f-disk")).to_have_count(4)  # what is no letter of this code is not taken
 
 
-@pytest.mark.slow
-def test_a_read_that_misses_is_found_by_clicking(open_page: OpenPage) -> None:
+def test_a_read_that_misses_is_found_by_clicking(open_page):
     page = open_page("/foundations", ready=False)
     apples = page.locator("#apples")
     expect(apples.locator(".f-so")).to_contain_text("at least 1 in common")
@@ -121,23 +100,17 @@ def test_a_read_that_misses_is_found_by_clicking(open_page: OpenPage) -> None:
     expect(apples.locator(".f-so")).to_contain_text("finds the new value")
 
 
-@pytest.mark.slow
-def test_it_fits_has_no_barriers_and_speaks_both_languages_in_place(open_page: OpenPage) -> None:
+def test_it_speaks_both_languages_in_place(open_page):
     page = open_page("/foundations", ready=False, locale="zh-CN", motion="reduce")
     come_to(page, "one")
-    check_looks(page, (WIDE, "light"), (PHONE, "dark"))
     page.locator("#language").click()
     expect(page.locator("html")).to_have_attribute("lang", "en")
     expect(page.locator("#one .f-words")).to_contain_text("Two clients write")
-    expect(page.locator("main")).not_to_contain_text(re.compile("[\u4e00-\u9fff]"), use_inner_text=True)
+    expect(page.locator("main")).not_to_contain_text(re.compile("[\u4e00-\u9fff]"))
     assert KEYS.findall(page.locator("body").inner_text()) == []
 
 
-# --- the way there ------------------------------------------------------------------------------------------
-
-
-@pytest.mark.slow
-def test_on_a_phone_one_button_leads_to_all_pages(open_page: OpenPage) -> None:
+def test_on_a_phone_one_button_leads_to_all_pages(open_page):
     page = open_page("/glossary", PHONE, ready=False, has_touch=True)
     expect(page.locator("#theme")).to_be_enabled()
     wide = {a.get_attribute("href") for a in page.locator(".top-links .quiet, .top-near a").all()}

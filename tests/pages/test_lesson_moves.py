@@ -1,19 +1,15 @@
 """Each challenge of the course and of the exam is solved through the controls that it shows."""
 
-from __future__ import annotations
-
-import time
-
 import pytest
-from playwright.sync_api import expect
 
 from app.learn.lessons import exam
 from app.learn.lessons.lesson import read_lesson
 from app.learn.lessons.rounds import ALL_ROUNDS
 from app.learn.lessons.shelf import Shelf
-from tests.browser.conftest import OpenPage
+from tests.browser.sizes import PHONE
 from tests.people.moves import DOUBLE_PRESS_MS, address_of, play
-from tests.serving import Served
+from tests.simulated.expect import expect
+from tests.sweeping import sampled
 
 PRESSES = {
     "2pc-blocks/moment": "> @n1",
@@ -116,7 +112,9 @@ PRESSES = {
     "zk-znodes/make": "'c1: create /made' 'c1: set /made x' 'c1: set /made y' "
     "'c1: create /made/a' 'c1: create /made/b' 'c1: delete /made/a'",
 }
-"""See `play`. The rounds of *Break it* are in test_rounds.py."""
+"""See `play`. The rounds of *Break it* are in test_lesson_rounds.py."""
+
+
 DOUBLE_TAP = """async () => {
   const [first, second] = [1, 2].map(() => new MouseEvent('click', {bubbles: true, detail: 1}));
   document.querySelector('.la-return').dispatchEvent(first);
@@ -126,7 +124,7 @@ DOUBLE_TAP = """async () => {
 """Both events are made at once, so that their times are close on a busy machine, too."""
 
 
-def test_every_challenge_has_moves_of_its_own_and_is_played_here() -> None:
+def test_every_challenge_has_moves_of_its_own_and_is_played_here():
     lessons = [it for it in Shelf().course() if it.name not in ALL_ROUNDS]
     lessons += [read_lesson(exam.HOME / name) for name in exam.tasks()]
     steps = [(it.name, step) for it in lessons for step in it.about.step if step.challenge]
@@ -134,14 +132,13 @@ def test_every_challenge_has_moves_of_its_own_and_is_played_here() -> None:
     assert {f"{name}/{step.id}" for name, step in steps} == PRESSES.keys()
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("challenge", PRESSES)
-def test_it_is_solved_by_its_clicks_and_buttons(open_page: OpenPage, served: Served, challenge: str) -> None:
+@pytest.mark.parametrize("challenge", sampled(PRESSES, ["kafka-acks/back", "zk-queue/lose"]))
+def test_it_is_solved_by_its_clicks_and_buttons(open_page, served, challenge):
     page = open_page(address_of(served, challenge), motion="reduce")
     assert play(page, PRESSES[challenge]) == "won", page.locator(".lm").inner_text()
 
 
-def test_a_shell_tells_a_mistake_and_its_task_leads_to_the_next(open_page: OpenPage, served: Served) -> None:
+def test_a_shell_tells_a_mistake_and_its_task_leads_to_the_next(open_page, served):
     page = open_page(address_of(served, "zk-drill/present"), motion="reduce")
     assert play(page, "'c1: create /here'") == "open"
     expect(page.locator(".lm-said")).to_contain_text("belongs to no session")
@@ -150,26 +147,31 @@ def test_a_shell_tells_a_mistake_and_its_task_leads_to_the_next(open_page: OpenP
     expect(page.locator(".la-next")).to_have_attribute("href", "/lessons/zk-drill#version")
 
 
-@pytest.mark.slow
-def test_a_refused_move_says_why_and_is_not_counted(open_page: OpenPage, served: Served) -> None:
+def test_a_challenge_draws_the_numbers_to_reach(open_page, served):
+    page = open_page(address_of(served, "zk-znodes/make"), PHONE, ready=False, motion="reduce")
+    play(page, "'c1: create /made'")
+    made = page.locator('.zt-znode[data-path="/made"]')
+    for field in ("dataVersion 0", "cversion 0", "numChildren 0"):
+        expect(made).to_contain_text(field)
+
+
+def test_a_refused_move_says_why_and_is_not_counted(open_page, served):
     page = open_page(address_of(served, "clocks/cause"), motion="reduce")
     assert play(page, "n2-n1") == "open"
     expect(page.locator(".lm-said")).to_contain_text("cannot pay")
     assert play(page, PRESSES["clocks/cause"]) == "won"
 
 
-@pytest.mark.slow
-def test_a_double_tap_is_one_press(open_page: OpenPage, served: Served) -> None:
+def test_a_double_tap_is_one_press(open_page, served):
     """The second tap comes when the next button has taken the place of the first."""
     page = open_page(address_of(served, "saga/half"), motion="reduce")
     assert play(page, "@n2") == "lost"
     page.evaluate(DOUBLE_TAP)
-    time.sleep(DOUBLE_PRESS_MS / 1000)
+    page.wait_for_timeout(DOUBLE_PRESS_MS)
     assert play(page, "@n1") == "lost"  # after one step, it would be the right moment
 
 
-@pytest.mark.slow
-def test_a_restart_is_not_told_as_a_crash(open_page: OpenPage, served: Served) -> None:
+def test_a_restart_is_not_told_as_a_crash(open_page, served):
     page = open_page(address_of(served, "raft-survive/rescue"), motion="reduce")
     play(page, "@n1 @n1")
     expect(page.locator('.node.up[data-node="n1"]')).to_be_visible()
@@ -177,29 +179,20 @@ def test_a_restart_is_not_told_as_a_crash(open_page: OpenPage, served: Served) -
     assert not said or "n1 restarts" in said  # where no story has a sentence, a challenge says nothing
 
 
-@pytest.mark.slow
-def test_an_old_read_counts_only_if_it_is_made_in_the_challenge(open_page: OpenPage, served: Served) -> None:
+def test_an_old_read_counts_only_if_it_is_made_in_the_challenge(open_page, served):
     page = open_page(address_of(served, "four-reads/clocks"), motion="reduce")
     assert play(page, "others > cut > > > write > >") == "open"
 
 
-@pytest.mark.slow
-def test_a_move_that_came_too_late_can_be_made_in_time(open_page: OpenPage, served: Served) -> None:
+def test_a_move_that_came_too_late_can_be_made_in_time(open_page, served):
     page = open_page(address_of(served, "2pc-patience/only-late"), motion="reduce")
     assert play(page, "> > > slow") == "lost"
     assert play(page, f"again {PRESSES['2pc-patience/only-late']}") == "won"
 
 
-@pytest.mark.slow
-def test_a_delivered_message_is_no_longer_called_held(open_page: OpenPage, served: Served) -> None:
+def test_a_delivered_message_is_no_longer_called_held(open_page, served):
     page = open_page(address_of(served, "exam-two-leaders/task"))
     play(page)
     expect(page.locator(".banner:visible")).to_contain_text("Held")
     play(page, "deliver")
     expect(page.locator(".banner")).to_be_hidden()
-
-
-@pytest.mark.slow
-def test_a_challenge_of_the_first_lesson_shows_values_only(open_page: OpenPage, served: Served) -> None:
-    page = open_page(address_of(served, "one-or-many/grow"), motion="reduce")
-    expect(page.locator("[data-server=n2] .cell")).to_have_text("x=8")

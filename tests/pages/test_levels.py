@@ -1,79 +1,12 @@
 """The levels of /practice/rules, played with a finger and with the keyboard."""
 
 import pytest
-from playwright.sync_api import expect
 
 from app.learn.levels.shelf import level_named
 from tests.browser.sizes import LAPTOP, PHONE
 from tests.people.controls import like, text_of
-from tests.people.levels import press_move
-
-OTHER_PROTOCOLS = (
-    "three-and-two",
-    "one-acknowledgement",
-    "presume-commit",
-    "whoever-answers",
-    "answer-first",
-)
-PLACES = """() => Object.fromEntries(
-  [...document.querySelectorAll('.lv-controls button, .lv-figure, [data-node] .body, [data-message]')]
-    .map(el => {
-      const {x, y, width, height} = el.getBoundingClientRect();
-      const node = el.closest('[data-node]')?.dataset.node;
-      const name = el.dataset.message ?? node ?? (el.id || el.classList[0]);
-      return [name, [x, y, width, height].map(Math.round)];
-    }))"""
-NO_SCROLL_MARGINS = "document.styleSheets[0].insertRule('* { scroll-margin: 0 !important }')"
-"""They are for the keyboard. Playwright would scroll by them before a click, which a finger does not."""
-UNREADABLE = """() => [...document.querySelectorAll('.lv-figure [data-move]')].filter(el => {
-  if (!el.closest('.menu') && document.querySelector('.menu')) return false;
-  el.scrollIntoView({block: 'nearest'});
-  const {left, right, top, bottom, width, height} = el.getBoundingClientRect();
-  const corners = [left + 6, right - 6].flatMap(x => [top + 6, bottom - 6].map(y => [x, y]));
-  return Math.min(width, height) < 24 || el.scrollWidth > el.clientWidth
-    || corners.some(([x, y]) => !el.contains(document.elementFromPoint(x, y)));
-}).map(el => el.dataset.move)"""
-
-
-def play(page, moves):
-    for move in moves:
-        press_move(page, move)
-        expect(page.locator(".lv-table")).to_have_attribute("aria-busy", "false")
-
-
-def begin(open_page, name, size=PHONE, **options):
-    page = open_page(f"/practice/rules/{name}", size, ready=False, **{"motion": "reduce"} | options)
-    page.locator(f"[data-verdict={level_named(name).about.verdict}]").click()
-    return page
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    ("name", "size"),
-    [
-        ("old-entries", PHONE),
-        pytest.param("old-entries", LAPTOP, marks=pytest.mark.slow),
-        *(pytest.param(name, PHONE, marks=pytest.mark.slow) for name in OTHER_PROTOCOLS),
-    ],
-)
-def test_nothing_moves_under_the_finger(open_page, name, size):
-    page = begin(open_page, name, size, motion="no-preference")
-    page.locator(".lv-controls").evaluate("it => it.scrollIntoView()")  # all moves then fit one screen
-    page.evaluate(NO_SCROLL_MARGINS)
-    seen = [page.evaluate(PLACES)]
-    for move in level_named(name).challenge.solution:
-        if move == "run":
-            break
-        play(page, [move])
-        before, now = seen[-1], page.evaluate(PLACES)
-        assert {key: before[key] for key in now if key in before} == {
-            key: now[key] for key in before if key in now
-        }, move
-        assert {"undo", "hint", "n1", "lv-figure"} <= {*now}
-        seen.append(now)
-    page.locator("#undo").click()
-    assert page.evaluate(PLACES) == seen[-2]
-
+from tests.people.levels import judged, play_moves
+from tests.simulated.expect import expect
 
 FACTS = {
     "old-entries": (6, [like("levels.field.votedFor", value="n1"), like("stage.era.term", era=4)]),
@@ -81,43 +14,26 @@ FACTS = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", FACTS)
 def test_the_shelves_show_what_a_move_depends_on(open_page, name):
     moves, facts = FACTS[name]
-    page = begin(open_page, name)
-    play(page, level_named(name).challenge.solution[:moves])
+    page = judged(open_page, name)
+    play_moves(page, level_named(name).challenge.solution[:moves])
     for fact in facts:
         expect(page.locator(".ring-picture")).to_contain_text(fact)
 
 
-@pytest.mark.slow
 def test_a_board_does_not_ask_for_more_copies_than_the_changed_rule(open_page):
-    page = begin(open_page, "minimum-of-copies", LAPTOP)
+    page = judged(open_page, "minimum-of-copies", LAPTOP)
     expect(page.locator(".lv-figure")).to_contain_text("ISR confirms: 1 of 3")
     solution = level_named("minimum-of-copies").challenge.solution
-    play(page, solution[:2])  # x is acknowledged, and still above the high watermark
+    play_moves(page, solution[:2])  # x is acknowledged, and still above the high watermark
     expect(page.locator(".lv-figure")).not_to_contain_text("ISR confirms: ")
     expect(page.locator(".lv-figure")).not_to_contain_text("Watermark passes")
-    play(page, solution[2:])
+    play_moves(page, solution[2:])
     expect(page.locator(".lv-figure")).to_contain_text("acknowledged but lost: x")
 
 
-@pytest.mark.slow
-def test_every_one_of_many_messages_on_a_link_can_be_read_and_pressed_on_a_phone(open_page):
-    page = begin(open_page, "old-entries")
-    play(page, ["timeout n1 election"] * 6)
-    assert page.evaluate(UNREADABLE) == []
-    page.locator(".lv-more").press("Enter")
-    assert page.evaluate(UNREADABLE) == []
-    for term in range(4, 10):
-        expect(page.get_by_role("button", name=f"vote for me, term {term}")).to_have_count(4)
-    page.get_by_role("button", name="Deliver to n3 from n1: vote for me, term 9").press("Enter")
-    expect(page.locator(".lv-said")).to_contain_text("n3 votes for n1 in term 9")
-    expect(page.locator("[data-node=n3]")).to_be_focused()
-
-
-@pytest.mark.slow
 def test_the_verdict_comes_before_the_moves_and_is_asked_once(open_page):
     page = open_page("/practice/rules/three-and-two", ready=False, motion="reduce")
     expect(page.locator(".lv-figure [data-cell=promised]").first).to_be_attached()
@@ -131,14 +47,13 @@ def test_the_verdict_comes_before_the_moves_and_is_asked_once(open_page):
     expect(page.locator("[data-verdict]")).to_have_count(0)
 
 
-@pytest.mark.slow
 def test_a_lost_attempt_and_a_message_that_must_wait_say_why(open_page):
-    page = begin(open_page, "tired-of-waiting")
-    play(page, ["deliver Commit n1 -> n2", "deliver Commit n1 -> n3"])
+    page = judged(open_page, "tired-of-waiting")
+    play_moves(page, ["deliver Commit n1 -> n2", "deliver Commit n1 -> n3"])
     expect(page.locator(".lv-outcome")).to_contain_text("The change hasn’t come into play")
 
-    page = begin(open_page, "vote-in-memory")
-    play(page, ["deliver RequestVote n1 -> n2"])
+    page = judged(open_page, "vote-in-memory")
+    play_moves(page, ["deliver RequestVote n1 -> n2"])
     expect(page.locator(".ring-picture")).to_contain_text(f"n2: {text_of('levels.unsaved.votedFor')}")
     page.locator("[data-server=n3] .cell").first.click(force=True)
     page.get_by_role("dialog", name="n3").get_by_role("button", name=text_of("levels.move.crash")).click()
@@ -147,6 +62,7 @@ def test_a_lost_attempt_and_a_message_that_must_wait_say_why(open_page):
     expect(page.locator(".lv-said")).to_have_text(text_of("levels.cannot.down", dst="n3"))
 
 
+@pytest.mark.basic
 def test_a_level_is_judged_solved_compared_and_remembered(open_page):
     page = open_page("/museum", PHONE, ready=False, motion="reduce")
     page.locator("#bug-counts-old-terms").get_by_role("link", name="Break it yourself").click()
@@ -154,15 +70,14 @@ def test_a_level_is_judged_solved_compared_and_remembered(open_page):
     expect(page.locator(".lv-code .added")).to_contain_text("return True")
     page.locator("[data-verdict=harmless]").click()
     expect(page.locator(".lv-judged")).to_have_text("Not “Harmless”. The change is unsafe. Now prove it.")
-    play(page, ["timeout n4 election"])
+    play_moves(page, ["timeout n4 election"])
     page.locator("#undo").click()
-    play(page, level_named("old-entries").challenge.solution)
+    play_moves(page, level_named("old-entries").challenge.solution)
     expect(page.locator("#result h2")).to_have_text("Solved in 10 moves, right on par.")
     page.locator("#compare").click()
     expect(page.locator(".lv-saving .saves")).to_contain_text("== s.current_term")
     expect(page.locator(".lv-side.correct > p")).to_contain_text("not committed yet")
     expect(page.locator(".lv-side.changed > p")).to_contain_text("n1 commits entry 2")
-    assert page.evaluate("document.documentElement.scrollWidth") == PHONE[0]
     page.locator("#language").click()
     expect(page.locator("#result h2")).to_contain_text("10 步通关")
     page.locator("#language").click()
@@ -171,24 +86,22 @@ def test_a_level_is_judged_solved_compared_and_remembered(open_page):
     expect(page.locator("#score")).to_contain_text("0 of 1 judged correctly")
 
 
-@pytest.mark.slow
 def test_a_level_says_at_first_sight_that_its_rule_is_changed(open_page):
     page = open_page("/practice/rules/longer-log", PHONE, ready=False)
     page.locator(".lv-change summary").click()
     expect(page.locator(".lv-legend")).to_have_text("- Original + Changed")
     expect(page.locator("h1")).to_have_text("Changed rule: The longer log wins")
     expect(page).to_have_title("Changed rule: The longer log wins · Quorumscope")
-    expect(page.get_by_text("This is not the original rule.")).to_be_in_viewport()
+    expect(page.get_by_text("This is not the original rule.")).to_be_visible()
     page.locator("#language").click()
     expect(page.locator("h1")).to_have_text("改动后的规则：日志长的获胜")
 
 
-@pytest.mark.slow
 def test_hints_lead_to_a_stall_by_keyboard_and_do_not_count_as_a_score(open_page):
     page = open_page("/practice/rules/equal-timeouts", ready=False, motion="reduce")
     page.locator("[data-verdict=stalls]").press("Enter")
     expect(page.locator(".lv-progress")).to_contain_text("a new client reads and then writes")
-    play(page, ["crash n1", "run"])
+    play_moves(page, ["crash n1", "run"])
     expect(page.locator(".lv-outcome")).to_contain_text("made progress")
     page.keyboard.press("u")
     page.keyboard.press("h")
@@ -205,14 +118,13 @@ def test_hints_lead_to_a_stall_by_keyboard_and_do_not_count_as_a_score(open_page
     expect(page.locator("#result")).to_contain_text("An exhaustive search of")
 
 
-@pytest.mark.slow
 def test_a_phone_shows_what_a_proof_depends_on_and_leaves_room_for_a_detour(open_page):
     page = open_page("/practice/rules/always-truncate", PHONE, ready=False, motion="reduce")
     page.locator("[data-verdict=unsafe]").click()
     expect(page.locator(".lv-instant")).to_be_visible()
-    play(page, ["deliver AppendEntries n1 -> n2 (2)", "deliver AppendEntries n1 -> n2"])
+    play_moves(page, ["deliver AppendEntries n1 -> n2 (2)", "deliver AppendEntries n1 -> n2"])
     expect(page.locator("[data-server=n2] .cell:not([data-look=empty])")).to_have_count(1)
     expect(page.locator(".lv-said")).to_have_text("n2 accepts the entries from n1, 0 of which are new.")
-    play(page, ["timeout n3 election", "deliver RequestVote n3 -> n2"])
-    play(page, ["timeout n2 election", "deliver RequestVote n2 -> n3"])
+    play_moves(page, ["timeout n3 election", "deliver RequestVote n3 -> n2"])
+    play_moves(page, ["timeout n2 election", "deliver RequestVote n2 -> n3"])
     expect(page.locator("#result h2")).to_have_text("Solved in 6 moves. Par is 4.")

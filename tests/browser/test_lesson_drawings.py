@@ -1,0 +1,88 @@
+"""What only a browser draws for a lesson: canvases, dashes, films and framed solutions; and a drag in a challenge."""
+
+import json
+import re
+
+from playwright.sync_api import expect
+
+from tests.browser.pages import barriers, dress
+from tests.browser.sizes import LAPTOP, PHONE
+from tests.people.controls import at_rest
+from tests.people.learner import lesson, to_the_end, with_stored
+from tests.people.moves import address_of, play
+
+FILMED = "addEventListener('message', e => { globalThis.told = e.data; })"
+SHEET = "navigator.canShare = () => true; navigator.share = async it => { window.sent = it; };"
+SENT = """() => {
+  const [{name, type, size}] = window.sent.files;
+  return {...window.sent, files: [name, type, size > 9999]};
+}"""
+
+
+def test_clocks_show_nothing_that_is_still_to_come_and_spare_servers_are_outlined(open_page, served):
+    page = lesson(open_page, "/lessons/clocks#message")
+    expect(page.locator('#panel[data-panel="lamport"] .p-order')).to_contain_text("Lamport")
+    seen = []
+    for _ in range(2):
+        to_the_end(page)
+        seen.append(at_rest(page, "document.querySelector('#panel canvas').toDataURL().length"))
+        page.keyboard.press("ArrowRight")
+    assert seen[0] < seen[1]
+    page.goto(f"{served.address}/lessons/one-or-many#second")
+    page.wait_for_selector('body.ready .stage-box [data-node="n2"][aria-label]')
+    to_the_end(page)
+    expect(page.locator('.node[data-node="n2"] .body')).to_have_css("stroke-dasharray", "none")
+    expect(page.locator('.node[data-node="n3"] .body')).to_have_css("stroke-dasharray", re.compile("px"))
+
+
+def test_a_challenge_shows_its_solution_in_a_frame_and_takes_a_drag_for_a_move(open_page, served):
+    page = open_page(address_of(served, "raft-partition/depose"), LAPTOP, motion="reduce")
+    play(page)
+    at_rest(page, "document.querySelector('.node[data-node=n3]').getBoundingClientRect()")
+    page.get_by_role("button", name="A hint").press("Enter")
+    while not page.get_by_role("button", name="Show the solution").count():
+        page.get_by_role("button", name="Another hint").press("Enter")
+    assert barriers(page) == []
+    page.get_by_role("button", name="Show the solution").press("Enter")
+    expect(page.frame_locator(".la-solution iframe").locator(".links line.bar")).to_have_count(1)
+    page.keyboard.press("Escape")
+
+    at_rest(page, "document.querySelector('.node[data-node=n3]').getBoundingClientRect()")
+    right, left = (page.locator(f'.node[data-node="{it}"] .body').bounding_box() for it in ("n3", "n4"))
+    page.mouse.move(left["x"] - 60, left["y"] - 15)
+    page.mouse.down()
+    page.mouse.move(right["x"] + 120, right["y"] - 15, steps=4)
+    page.mouse.up()
+    page.wait_for_selector('.lm:not([data-state="open"])')
+    assert play(page) == "won"
+
+    dress(page, PHONE)
+    for part in (".la-task", ".lm-said", ".la-next"):
+        expect(page.locator(part)).to_be_in_viewport(ratio=1)
+    page.goto(served.address + address_of(served, "zk-znodes/make"))
+    play(page)
+    tree, shell = (page.locator(it).first.bounding_box() for it in (".zt-znode", ".lm-shell"))
+    assert tree["y"] < shell["y"]
+
+
+def test_a_challenge_that_was_met_is_filmed_and_sent_to_a_friend(open_page, served):
+    """Through the system's sheet. The link leads to the challenge."""
+    solved = {"at": "", "far": 0, "done": False, "answers": {}, "solved": ["moment"], "again": {}}
+    stored = {"quorumscope.lessons": json.dumps({"version": 1, "lessons": {"2pc-blocks": solved}})}
+    page = with_stored(open_page, stored, "/lessons/2pc-blocks?challenge=moment#moment")
+    page.evaluate(SHEET)
+    page.get_by_role("button", name="Dare a friend").click()
+    page.wait_for_selector(".dare img")
+    assert barriers(page, context=".dare") == []
+    page.get_by_role("button", name="Send it").click()
+    sent = page.evaluate(SENT)
+    assert sent["text"] == "I froze a bank with one crash. Can you?"
+    assert sent["files"] == ["quorumscope-2pc-blocks.gif", "image/gif", True]
+    page.goto(sent["url"])
+    expect(page.locator(".l-challenge")).to_contain_text("all three participants end up blocked")
+
+    page = open_page("/embed/?scenario=30-coordinator-dies&film=svg", (720, 450), ready=False, script=FILMED)
+    page.wait_for_function("() => globalThis.told?.blob")
+    assert '<g opacity="0.3">' not in page.evaluate("told.blob.text()"), "new cells have landed"
+    page.goto(f"{served.address}/embed/?film=png")
+    page.wait_for_function("() => globalThis.told?.problem.includes('a run to play')")
