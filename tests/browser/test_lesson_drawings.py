@@ -1,4 +1,4 @@
-"""What only a browser draws for a lesson: canvases, dashes, films and framed solutions; and a drag in a challenge."""
+"""What only a browser draws for a lesson or a challenge: canvases, dashes, frames, drags and films."""
 
 import json
 import re

@@ -20,6 +20,16 @@ OUTSIDE = """() => [...document.querySelectorAll('.topbar *, .l-card *')].filter
   const {width, left, right} = el.getBoundingClientRect();
   return el.checkVisibility() && width && (right > innerWidth + 1 || left < -1);
 }).map(el => el.className)"""
+TRANSLATE = """count => {
+  for (const text of [...count.childNodes]) {
+    if (text.nodeType !== Node.TEXT_NODE || !text.data.trim()) continue;
+    const theirs = document.createElement('font');
+    theirs.append(document.createElement('font'));
+    theirs.firstChild.textContent = text.data;
+    text.replaceWith(theirs);
+  }
+}"""
+"""What a browser does to the words of a page."""
 
 
 def expect_no_barriers_in_any_theme(page, part=None):
@@ -38,7 +48,7 @@ def expect_to_fit(page):
 
 
 @pytest.mark.basic
-def test_a_question_and_its_answer_fit_and_have_no_barriers(open_page):
+def test_a_question_and_its_answer_fit_have_no_barriers_and_can_be_translated(open_page):
     page = lesson(open_page, f"{RAFT}#same-moment", script=WAITING)
     expect_no_barriers_in_any_theme(page, "#card")  # what stands around the question stays
     page.keyboard.press("a")
@@ -49,6 +59,9 @@ def test_a_question_and_its_answer_fit_and_have_no_barriers(open_page):
     in_header(page, "#language").click()
     expect(page.locator(".l-caption")).not_to_contain_text("Each has two votes")
     expect_to_fit(page)
+    page.locator(".l-count").evaluate(TRANSLATE)
+    page.keyboard.press("Home")
+    expect(page.locator(".l-count")).to_have_text("1 / 9", use_inner_text=False)
 
 
 SERVERS = [f"[data-server={name}]" for name in ("n1", "n2", "n3")]

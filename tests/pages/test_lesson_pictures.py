@@ -187,7 +187,7 @@ def test_an_embedded_run_is_silent_until_it_is_operated(open_page):
     expect(page.get_by_role("main")).to_contain_text(
         text_of("stage.picture", things="n1"), use_inner_text=False
     )
-    expect(page.get_by_role("rowheader", name="n5")).to_be_attached()
+    expect(page.locator("tbody th", has_text="n5")).to_be_attached()
     page.get_by_role("slider").press("ArrowRight")
     expect(page.get_by_role("button", name="Play")).to_be_visible()
     wait_to_hear(page, page.locator(".e-words").inner_text()[:20])

@@ -13,18 +13,6 @@ from tests.people.moves import to_screen
 from tests.people.spoken import LISTENING, spoken, wait_to_hear
 from tests.simulated.expect import expect
 
-TRANSLATE = """count => {
-  for (const text of [...count.childNodes]) {
-    if (text.nodeType !== Node.TEXT_NODE || !text.data.trim()) continue;
-    const theirs = document.createElement('font');
-    theirs.append(document.createElement('font'));
-    theirs.firstChild.textContent = text.data;
-    text.replaceWith(theirs);
-  }
-}"""
-"""What a browser does to the words of a page."""
-
-
 RESULTS_ONLY = f"{LISTENING}; localStorage['quorumscope.announce'] = 'result';"
 
 
@@ -62,12 +50,11 @@ def test_a_lesson_by_keyboard_alone(open_page):
     expect_step(page, 1)
 
 
-def test_there_and_back_and_in_the_middle_also_where_a_browser_translates(open_page):
+def test_there_and_back_and_in_the_middle(open_page):
     page = lesson(open_page, f"{RAFT}#heartbeats")
     shows(page, "n3", "leader")
     page.locator(".l-dots").hover()
     expect(page.locator(".l-count")).to_have_text("4 / 9")
-    page.locator(".l-count").evaluate(TRANSLATE)
     page.keyboard.press("ArrowLeft")
     expect(page.locator(".l-count")).to_have_text("3 / 9")
     shows(page, "n3", "leader")
@@ -307,3 +294,5 @@ def test_a_lesson_that_cannot_be_loaded_keeps_saying_so(open_page):
         from_menu(page, "中文")
         expect(page.locator("#title")).to_contain_text("提交")
         assert page.locator("#opening").inner_text() != catalogue("zh", "lessons")["lesson.loading"]
+    assert len(page.complaints) == 1
+    page.complaints.clear()

@@ -9,6 +9,7 @@ from tests.people.build_it import begin, choose
 from tests.people.controls import text_of
 from tests.people.learner import RAFT, SAMPLES, lesson, released, unfolded
 from tests.people.moves import to_screen
+from tests.people.practising import answer
 from tests.people.progress import AT_RULE_7, contents, expect_both_games, load, play_both_games
 from tests.simulated.expect import expect
 
