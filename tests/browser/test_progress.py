@@ -1,17 +1,22 @@
 """Progress in the native storage of a static site, and of another engine."""
 
-# ruff: noqa: F811 (fixtures of other modules)
-
 import json
 from pathlib import Path
 
 import pytest
 
-from tests.browser.test_engines import engine, press, wait_for  # noqa: F401
-from tests.browser.test_site import START_MS, host, root, visit  # noqa: F401
+from tests.browser.engines import press, started, wait_for
+from tests.needs import need
 from tests.people.learner import released, with_stored
 from tests.people.progress import AT_RULE_7, contents, expect_both_games, load, play_both_games
 from tests.sweeping import sampled
+
+
+@pytest.fixture
+def engine(request):
+    need(request.param)
+    with started(request.param) as page:
+        yield page
 
 
 def saved(page, address):
@@ -21,11 +26,11 @@ def saved(page, address):
     return Path(download.value.path()).read_bytes()
 
 
-def test_on_a_static_site_a_file_brings_both_games(open_page, visit, host):
+def test_on_a_static_site_a_file_brings_both_games(visit, host):
     first = visit("/")
     play_both_games(first, host.address)
     file = saved(first, host.address)
-    second = open_page("/healthz", ready=False)
+    second = visit("/join/", anew=True)
     contents(second, host.address)
     load(second, file)
     expect_both_games(second, host.address)
@@ -73,4 +78,4 @@ def test_a_static_site_opens_the_room_that_1_4_0_has_stored(visit, host):
     page.evaluate("stored => Object.assign(localStorage, stored)", stored["localStorage"])
     page.evaluate(STORE_PAGES, stored["indexedDB"])
     page.goto(f"{host.address}/live/")
-    page.locator('.node.crashed[data-node="n2"]').wait_for(timeout=START_MS)
+    page.locator('.node.crashed[data-node="n2"]').wait_for()
