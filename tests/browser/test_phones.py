@@ -5,7 +5,6 @@ from playwright.sync_api import expect
 
 from app.learn.lessons.paths import paths, stops_of
 from app.learn.lessons.rounds import ROUNDS
-from tests.browser.clock import pass_time
 from tests.browser.pages import barriers, dress
 from tests.browser.phone import Phone
 from tests.browser.sizes import LAPTOP, PHONE, PHONES, SIDEWAYS, SMALL_PHONE
@@ -13,7 +12,7 @@ from tests.learn.invent.test_guide import WINNING
 from tests.people.controls import drawn, text_of
 from tests.people.held import on_lesson
 from tests.people.learner import WAITING
-from tests.people.moves import DOUBLE_PRESS_MS
+from tests.people.moves import outwait_double_press
 from tests.people.rooms import quiet, room_at
 from tests.people.shop import buttons_for
 from tests.sweeping import sampled
@@ -53,7 +52,7 @@ def read_story(phone):
 
 
 def press_in_shop(phone, name):
-    pass_time(phone.page, DOUBLE_PRESS_MS / 1000)
+    outwait_double_press(phone.page)
     phone.tap(f'[data-do="{name}"]')
     phone.page.wait_for_selector('#shop:not([data-state="asking"])')
     read_story(phone)

@@ -132,7 +132,7 @@ def test_every_challenge_has_moves_of_its_own_and_is_played_here():
     assert {f"{name}/{step.id}" for name, step in steps} == PRESSES.keys()
 
 
-@pytest.mark.parametrize("challenge", sampled(PRESSES, ["kafka-acks/back", "zk-queue/lose"]))
+@pytest.mark.parametrize("challenge", sampled(PRESSES, ["kafka-acks/back"]))
 def test_it_is_solved_by_its_clicks_and_buttons(open_page, served, challenge):
     page = open_page(address_of(served, challenge), motion="reduce")
     assert play(page, PRESSES[challenge]) == "won", page.locator(".lm").inner_text()

@@ -11,6 +11,7 @@ from tests.serving import Served
 BUTTONS = {">": ".lm-on", "again": ".la-return", "impossible": ".la-claim"}
 DOUBLE_PRESS_MS = 450
 """A second press within this time would be taken for half of a double tap."""
+PASS_TIME = "ms => globalThis.testClock?.pass(ms) ?? new Promise(done => setTimeout(done, ms))"
 AT_REST = """() => {
   const state = document.querySelector('.lm')?.dataset.state;
   if (state !== 'telling') return state && state !== 'busy';
@@ -19,6 +20,12 @@ AT_REST = """() => {
   return false;
 }"""
 """Stories are skipped to their result, unless the moment matters."""
+
+
+def outwait_double_press(page: Page) -> None:
+    """By the page's own clock. A simulated page has let this time pass after the press already."""
+    if isinstance(page, Page):
+        page.evaluate(PASS_TIME, DOUBLE_PRESS_MS)
 
 
 def address_of(served: Served, challenge: str) -> str:
@@ -49,7 +56,7 @@ def play(page: Page, presses: str = "") -> str:
             type_line(page, *press.split(": ", 1))
         else:
             page.locator(BUTTONS.get(press, f'[data-move="{press}"]')).click()
-        page.wait_for_timeout(DOUBLE_PRESS_MS)
+        outwait_double_press(page)
         page.wait_for_function(AT_REST, polling=100)
     return page.locator(".lm").get_attribute("data-state") or ""
 

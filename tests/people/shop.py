@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from playwright.sync_api import Locator, Page
 
-from tests.people.moves import DOUBLE_PRESS_MS
+from tests.people.moves import outwait_double_press
 from tests.serving import Served
 
 AT_REST = """() => {
@@ -49,7 +49,7 @@ def touch(page: Page, name: str) -> None:
 
 
 def click(page: Page, name: str) -> None:
-    page.wait_for_timeout(DOUBLE_PRESS_MS)
+    outwait_double_press(page)
     page.locator(f'[data-do="{name}"]').click()
 
 
@@ -66,7 +66,7 @@ def make(page: Page, move: str) -> None:
         click(page, TOOLS.get(verb, verb))
         click(page, move)
     else:
-        page.wait_for_timeout(DOUBLE_PRESS_MS)
+        outwait_double_press(page)
         for name in [" ".join(names)] if verb == "deliver" else names:
             touch(page, name)
         if verb != "send" and page.locator("#shop.is-choosing").count():
