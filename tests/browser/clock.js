@@ -178,6 +178,7 @@ globalThis.testClock = {
   stop: () => hold('stopped'),
 
   async pass(ms) {
+    if (ms <= 0) return;
     hold('passing');
     for (let left = ms; left > 0; left -= FRAME_MS) {
       await passUntil(standsAt + Math.min(left, FRAME_MS));

@@ -31,4 +31,3 @@ def pass_time(page: Page, seconds: float = 120, *, until: Locator | None = None)
         else:  # a module or a worker may still be on its way
             assert time.monotonic() < end, f"never visible: {until}"
             page.wait_for_timeout(1000 * STEP_S)
-            pass_time(page, STEP_S)

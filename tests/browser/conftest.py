@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterator
 from functools import partialmethod
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -22,13 +23,17 @@ from playwright.sync_api import (
     sync_playwright,
 )
 
-from tests.browser.pages import PATIENCE_MS, Pages, Running, draw_seldom, patience_now
+from app.rooms.hub import LIVE, Hub
+from app.server.live_room import make_live
+from tests.browser.pages import PATIENCE_MS, Pages, Running, complains, draw_seldom, patience_now
 from tests.browser.sizes import WIDE
+from tests.browser.static_site import Host, Visitor
 from tests.browser.visible_text import expect_visible_text
 from tests.find_chromium import find
 from tests.needs import need
 from tests.people.rooms import Room
 from tests.serving import Served, serving
+from tests.site.written import written_site
 
 FLAGS = (
     "--no-sandbox",
@@ -130,9 +135,9 @@ def served() -> Iterator[Served]:
         yield served
 
 
-def complains(message: ConsoleMessage) -> bool:
-    """Chromium warns of a preload that is not used within seconds: here that says how busy the machine is."""
-    return message.type in ("error", "warning") and "was preloaded using link preload" not in message.text
+def renew_live_room(hub: Hub) -> None:
+    hub.discard(hub.get(LIVE))
+    hub.open(make_live(hub))
 
 
 ENDED = re.compile(r"/branches/p[\w-]{16}/(marks|history)")
@@ -183,9 +188,11 @@ def pages(browser: Browser, served: Served) -> Pages:
 
 @pytest.fixture
 def open_page(pages: Pages, served: Served) -> Iterator[OpenPage]:
-    """Opens an address in a new profile, or in that of the page `beside`. No page may complain."""
+    """Opens an address in a new profile, or in that of the page `beside`. No page may complain.
+    Whatever a test does to the live room, the next one finds it new."""
     console = Console()
     opened: list[Page] = []
+    live_used_at = served.hub.get(LIVE).record.last_used
 
     def open_it(
         path: str,
@@ -214,12 +221,34 @@ def open_page(pages: Pages, served: Served) -> Iterator[OpenPage]:
         console.leave(page)
     for page in opened:
         pages.give_back(page)
+    if served.hub.get(LIVE).record.last_used != live_used_at:
+        served.inside(lambda: renew_live_room(served.hub))
     assert not console.complaints
 
 
 @pytest.fixture
 def make_room(served: Served) -> Callable[..., Room]:
     return lambda **config: Room(served, **config)
+
+
+@pytest.fixture
+def host(common_folder: Path) -> Iterator[Host]:
+    """The static site's file server. No page may ask it for a file that it lacks."""
+    host = Host(written_site(common_folder))
+    yield host
+    host.go()
+    assert not host.missing
+
+
+@pytest.fixture
+def visit(browser: Browser, host: Host) -> Iterator[Visitor]:
+    """Opens an address of the static site. No page may complain. Python takes a while to start there."""
+    Running.patience_ms *= 3
+    expect.set_options(timeout=Running.patience_ms)
+    visitor = Visitor(browser, host)
+    yield visitor
+    visitor.leave()
+    assert not visitor.complaints
 
 
 Js = Callable[..., Any]

@@ -10,6 +10,7 @@ import json
 import os
 import re
 import shutil
+import socket
 import subprocess
 import tempfile
 import time
@@ -21,7 +22,12 @@ from typing import Any
 import httpx
 from websockets.sync.client import ClientConnection, connect
 
+from tests.browser.pages import patience_now
 from tests.needs import mini_browser
+from tests.people.hands import STEP_PACE
+from tests.people.held import CONTEXT
+from tests.people.readers import READ_ON
+from tests.serving import Served
 
 START = 200.0
 """Seconds that a browser may take to start on a busy machine."""
@@ -131,6 +137,36 @@ class WebKit(Hands):
 Engine = Firefox | WebKit
 
 
+WORDS = "document.querySelector('.caption-words')?.textContent ?? ''"
+
+
+def wait_for(page: Engine, expression: str) -> None:
+    end = time.monotonic() + max(START, patience_now())
+    while time.monotonic() < end:
+        if page.run(f"(() => {{ try {{ return Boolean({expression}); }} catch {{ return false; }} }})()"):
+            return
+        time.sleep(0.25)
+    raise AssertionError(
+        f"never came true: {expression}; the page says: {page.run('document.body.innerText')}"
+    )
+
+
+def press(page: Engine, selector: str) -> None:
+    wait_for(page, f"document.querySelector({selector!r})?.disabled === false")
+    page.run(f"document.querySelector({selector!r}).click()")
+
+
+def step_through_stories(page: Engine, served: Served) -> None:
+    """From now on, each sentence waits for a press."""
+    page.open(f"{served.address}/lessons/raft-election/text")
+    wait_for(page, "document.querySelector('h1')")
+    page.run(f"(() => {{ {STEP_PACE} }})()")
+
+
+def read_until(page: Engine, condition: str) -> None:
+    wait_for(page, f"(ctx => {condition} || {READ_ON})({CONTEXT})")
+
+
 @contextmanager
 def started(engine: str) -> Iterator[Engine]:
     with profile_folder() as folder, (firefox if engine == "Firefox" else _webkit)(folder) as page:
@@ -155,8 +191,8 @@ def firefox(folder: Path, screen: dict[str, str] | None = None) -> Iterator[Fire
     command = [program, *headless, "--remote-debugging-port=0", "--profile", str(folder), "about:blank"]
     with _process(command, {"HOME": str(folder)} | (screen or {})) as child:
         address = _said(child, r"BiDi listening on (\S+)")
-        with connect(f"{address}/session", max_size=None, open_timeout=START) as socket:
-            yield Firefox(socket)
+        with connect(f"{address}/session", max_size=None, open_timeout=START) as line:
+            yield Firefox(line)
 
 
 @contextmanager
@@ -197,8 +233,6 @@ def _said(child: subprocess.Popen[str], pattern: str) -> str:
 
 
 def _free_port() -> int:
-    import socket
-
     with socket.socket() as sock:
         sock.bind(("127.0.0.1", 0))
         port: int = sock.getsockname()[1]

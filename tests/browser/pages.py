@@ -8,12 +8,13 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable
+from contextlib import suppress
 from functools import partial
 from pathlib import Path
 from typing import Any
 
 from axe_playwright_python.sync_playwright import Axe
-from playwright.sync_api import Browser, CDPSession, Page
+from playwright.sync_api import Browser, CDPSession, ConsoleMessage, Error, JSHandle, Page
 
 from tests.people.controls import drawn
 from tests.serving import PATIENCE
@@ -68,13 +69,42 @@ def _opened(open_it: Callable[..., Any], **options: Any) -> Any:
     made = open_it(**options)
     made.set_default_timeout(Running.patience_ms)
     made.add_init_script(CLOCK + NOTE_CONNECTIONS + OVERLAY_SCROLLBARS)
+    if isinstance(made, Page):
+        _wait_by_its_clock(made)
+    else:
+        made.on("page", _wait_by_its_clock)
     return made
+
+
+PASS_THE_REST = "([began, ms]) => testClock.pass(ms - Math.max(0, performance.now() - began))"
+
+
+def _wait_by_its_clock(page: Page) -> None:
+    """Make two waits mean what they do in the simulated browser, also while the page's clock stands."""
+
+    def wait_for_timeout(milliseconds: float) -> None:
+        with suppress(Error):  # the page may be on its way to another
+            began = page.evaluate("performance.now()")
+            Page.wait_for_timeout(page, milliseconds)
+            page.evaluate(PASS_THE_REST, [began, milliseconds])
+
+    def wait_for_function(source: str, polling: float = 0, **options: Any) -> JSHandle:
+        return Page.wait_for_function(page, source, **options)  # it looks after every picture
+
+    vars(page).update(wait_for_timeout=wait_for_timeout, wait_for_function=wait_for_function)
+
+
+def complains(message: ConsoleMessage) -> bool:
+    """Chromium warns of a preload that is not used within seconds: here that says how busy the machine is."""
+    return message.type in ("error", "warning") and "was preloaded using link preload" not in message.text
 
 
 LEAVE = """() => {
   stop();
-  localStorage.clear();
-  sessionStorage.clear();
+  try {
+    localStorage.clear();
+    sessionStorage.clear();
+  } catch {} // a test has forbidden them
   Storage.prototype.setItem = () => {};
   testClock.end();
   for (const open of testConnections) (open.close ?? open.terminate).call(open);
@@ -167,6 +197,13 @@ def check_looks(page: Page, *looks: Look, ignoring: tuple[str, ...] = ()) -> Non
         assert page.evaluate("document.documentElement.scrollWidth") <= size[0], (size, theme)
         if judged[theme] == size:
             assert barriers(page, ignoring) == [], (size, theme)
+
+
+def nothing_serious_in_any_theme(page: Page, part: str | None = None) -> None:
+    for theme in ("light", "dark", "projector"):
+        page.evaluate("theme => document.documentElement.dataset.theme = theme", theme)
+        settled(page)
+        assert barriers(page, only_contrast=theme != "light", context=part) == [], theme
 
 
 AXE = Axe().axe_script

@@ -10,7 +10,7 @@ import re
 import time
 from collections.abc import Sequence
 
-from playwright.sync_api import Error, Locator
+from playwright.sync_api import Error, Locator, Page
 
 Text = str | re.Pattern[str]
 
@@ -48,7 +48,7 @@ def expect_visible_text(
             return
         if time.monotonic() > end:
             raise AssertionError(f"expected {expected!r}, but the visible text is {texts} in {locator}")
-        locator.page.wait_for_timeout(100)
+        Page.wait_for_timeout(locator.page, 100)  # Playwright's own, which leaves a stopped clock alone
 
 
 def has_texts(texts: list[str], expected: Text | Sequence[Text], *, whole: bool, ignore_case: bool) -> bool:
