@@ -27,7 +27,7 @@ from app.resources import STATIC
 from benchmarks.browser import PHONE, chromium
 from benchmarks.measure import Ratio
 from tests.browser.deploying import deploy_changed_word
-from tests.browser.test_build_it import begin, choose
+from tests.people.build_it import begin, choose
 from tests.people.controls import large_button
 from tests.people.shop import click, make, rest
 

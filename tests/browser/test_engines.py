@@ -1,81 +1,55 @@
 """A short walk in the browsers that are not made of Chromium: half of all phones have Safari's engine."""
 
-from __future__ import annotations
-
-import time
 from base64 import b64decode
-from collections.abc import Iterator
 from io import BytesIO
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from urllib.parse import quote
 
 import pytest
 from PIL import Image
 
-from tests.browser.engines import RIGHT, Engine, started
+from tests.browser.engines import RIGHT, WORDS, press, read_until, started, step_through_stories, wait_for
+from tests.browser.text_widths import check_widths, last_frames
 from tests.needs import need
 from tests.people.rooms import room_at
-from tests.serving import PATIENCE, Served, hosting
+from tests.serving import hosting
+from tests.sweeping import sampled
 
-WORDS = "document.querySelector('.caption-words')?.textContent ?? ''"
-
-
-@pytest.fixture(scope="module", params=["Firefox", "WebKit"])
-def engine(request: pytest.FixtureRequest) -> Iterator[Engine]:
-    need(request.param)
-    with started(request.param) as page:
-        yield page
+LETTER_SLACK_PX = {"Firefox": 0, "WebKit": 1}
+"""WebKit for Linux fits each letter to whole pixels."""
 
 
-def wait_for(page: Engine, expression: str) -> None:
-    end = time.monotonic() + PATIENCE
-    while time.monotonic() < end:
-        if page.run(f"(() => {{ try {{ return Boolean({expression}); }} catch {{ return false; }} }})()"):
-            return
-        time.sleep(0.1)
-    raise AssertionError(
-        f"never came true: {expression}; the page says: {page.run('document.body.innerText')}"
-    )
-
-
-def press(page: Engine, selector: str) -> None:
-    wait_for(page, f"document.querySelector({selector!r})?.disabled === false")
-    page.run(f"document.querySelector({selector!r}).click()")
-
-
-@pytest.mark.slow
-def test_the_front_page_begins_a_round(engine: Engine, served: Served) -> None:
+def the_front_page_begins_a_round(engine, served):
     engine.open(f"{served.address}/")
     press(engine, "[data-do=crash]")
     press(engine, '[data-do="crash n1"]')
     wait_for(engine, "document.querySelector('.sp-sentence').textContent.includes('n1')")
 
 
-def test_a_crash_in_a_room(engine: Engine, served: Served) -> None:
+def a_crash_in_a_room(engine, served):
+    step_through_stories(engine, served)
     engine.open(served.address + room_at(served, 400).driver)  # it has a leader, and stands still
     wait_for(engine, "document.querySelector('.ready .node.leads')")
     press(engine, ".invitation[data-action$=crash-leader]")
     wait_for(engine, "document.querySelector('.node.crashed')")
-    wait_for(engine, f"({WORDS}).includes('is the new leader')")
+    read_until(engine, f"({WORDS}).includes('is the new leader')")
 
 
-@pytest.mark.slow
-def test_a_lesson_begins_and_asks(engine: Engine, served: Served) -> None:
+def a_lesson_begins_and_asks(engine, served):
     engine.open(f"{served.address}/lessons/raft-election")
     wait_for(engine, "document.querySelector('.l-caption')?.textContent.length > 10")
     wait_for(engine, "document.querySelectorAll('.node').length >= 5")
 
 
-@pytest.mark.slow
-def test_a_phone_joins_a_class(engine: Engine, served: Served) -> None:
+def a_phone_joins_a_class(engine, served):
     made = served.http.post("/api/classes", json={"lesson": "raft-election"}).json()
     engine.open(f"{served.address}/join?id={made['id']}")
     press(engine, "#enter")
     wait_for(engine, "document.body.classList.contains('student-page') && document.querySelector('.node')")
 
 
-@pytest.mark.slow
-def test_the_workbench_opens_with_a_protocol(engine: Engine, served: Served) -> None:
+def the_workbench_opens_with_a_protocol(engine, served):
     """What runs there is Python in a frame: that it starts in every browser is tried by hand."""
     engine.open(f"{served.address}/workbench")
     wait_for(engine, "document.body.innerText.includes('ring.py')")
@@ -89,12 +63,9 @@ DECK = """<!doctype html><iframe src="{}/embed/?lesson=raft-election&paused=1" w
 </script>"""
 
 
-@pytest.mark.slow
-def test_slides_keep_their_keys_when_somebody_has_clicked_into_a_frame(
-    engine: Engine, served: Served, tmp_path: Path
-) -> None:
-    (tmp_path / "deck.html").write_text(DECK.format(served.address))
-    with hosting(tmp_path) as elsewhere:
+def slides_keep_their_keys_when_somebody_has_clicked_into_a_frame(engine, served):
+    with TemporaryDirectory() as folder, hosting(Path(folder)) as elsewhere:
+        Path(folder, "deck.html").write_text(DECK.format(served.address), encoding="utf-8")
         engine.open(f"{elsewhere}/deck.html")
         wait_for(engine, "heard.includes('ready')")
         engine.click(360, 200)
@@ -115,8 +86,7 @@ PICTURE = """(async () => {
 })()"""
 
 
-@pytest.mark.slow
-def test_a_picture_has_its_colours(engine: Engine, served: Served) -> None:
+def a_picture_has_its_colours(engine, served):
     engine.open(f"{served.address}/lessons")
     wait_for(engine, "document.querySelector('#language')?.disabled === false")
     kind, _, data = engine.run(PICTURE).partition(",")
@@ -125,8 +95,7 @@ def test_a_picture_has_its_colours(engine: Engine, served: Served) -> None:
     assert {(0xFA, 0xFA, 0xF7), (0x3A, 0x78, 0xAE)} <= {colour for _, colour in seen}
 
 
-@pytest.mark.slow
-def test_a_question_is_searched_and_its_answer_unfolds(engine: Engine, served: Served) -> None:
+def a_question_is_searched_and_its_answer_unfolds(engine, served):
     engine.open(f"{served.address}/search?q={quote('zk为啥要奇数台')}")
     wait_for(engine, "document.querySelector('[data-state=ready] .se-result[href$=odd-number]')")
     engine.open(f"{served.address}/glossary#question-odd-number")
@@ -137,8 +106,7 @@ def test_a_question_is_searched_and_its_answer_unfolds(engine: Engine, served: S
     wait_for(engine, f"{answer}.top >= 0 && {run}.bottom <= innerHeight")
 
 
-@pytest.mark.slow
-def test_homework_is_set_and_a_question_is_answered(engine: Engine, served: Served) -> None:
+def homework_is_set_and_a_question_is_answered(engine, served):
     engine.open(f"{served.address}/assign")
     press(engine, "[value=raft-electable]")
     press(engine, "#create")
@@ -151,3 +119,30 @@ def test_homework_is_set_and_a_question_is_answered(engine: Engine, served: Serv
     press(engine, ".pq-submit button")
     engine.run("document.querySelector('.pq-submit button')?.click()")  # confirms a part that is left empty
     wait_for(engine, "document.querySelector('.pq-verdict')")
+
+
+STEPS = {
+    "learning": (
+        the_front_page_begins_a_round,
+        a_phone_joins_a_class,
+        a_question_is_searched_and_its_answer_unfolds,
+        homework_is_set_and_a_question_is_answered,
+    ),
+    "teaching": (
+        a_lesson_begins_and_asks,
+        the_workbench_opens_with_a_protocol,
+        slides_keep_their_keys_when_somebody_has_clicked_into_a_frame,
+        a_picture_has_its_colours,
+    ),
+}
+WALKS = [(name, steps) for name in LETTER_SLACK_PX for steps in STEPS]
+
+
+@pytest.mark.parametrize(("name", "steps"), sampled(WALKS, [("WebKit", "learning"), ("Firefox", "teaching")]))
+def test_pages_work_and_text_is_as_wide_as_it_was_laid_out(served, common_folder, name, steps):
+    need(name)
+    with started(name) as engine:
+        a_crash_in_a_room(engine, served)
+        check_widths(last_frames(common_folder), engine.run, LETTER_SLACK_PX[name])
+        for step in STEPS[steps]:
+            step(engine, served)

@@ -6,7 +6,6 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.sizes import LAPTOP, PHONE, SIDEWAYS, viewport
-from tests.people.controls import DETAILS_ON
 
 SCROLLBAR = "innerWidth - document.documentElement.clientWidth"
 TEXTS = """
@@ -18,26 +17,16 @@ TEXTS = """
 """
 
 
-def test_back_restores_the_page_as_it_was_left(open_page, served):
-    page = open_page("/lessons", ready=False)
-    page.evaluate("addEventListener('pageshow', event => { window.isRestored = event.persisted })")
-    page.goto(f"{served.address}/healthz")
-    page.go_back()
-    page.wait_for_function("() => window.isRestored")
-
-
-def test_a_scrollbar_takes_room_except_on_a_phone(open_page):
+def test_scrollbars_take_room_except_on_a_phone_and_back_restores_a_page(open_page, served):
     page = open_page("/lessons", LAPTOP, ready=False)
     assert page.evaluate(SCROLLBAR) > 0
     for size in (PHONE, SIDEWAYS):
         page.set_viewport_size(viewport(size))
         assert page.evaluate(SCROLLBAR) == 0
-
-
-def test_a_room_is_quiet_unless_a_test_asks_for_details(open_page, make_room):
-    address = make_room().driver
-    expect(open_page(address, script=DETAILS_ON).locator(".clock")).to_be_visible()
-    expect(open_page(address).locator(".clock")).to_be_hidden()
+    page.evaluate("addEventListener('pageshow', event => { window.isRestored = event.persisted })")
+    page.goto(f"{served.address}/healthz")
+    page.go_back()
+    page.wait_for_function("() => window.isRestored")
 
 
 def test_a_check_of_text_reads_only_what_is_visible(open_page):

@@ -1,19 +1,18 @@
-"""A retry and a comparison in a real page, with the mouse left on the button that it has pressed."""
-
-import pytest
-from playwright.sync_api import expect
+"""After 2PC has blocked, the forward button offers a retry and a comparison."""
 
 from app.texts import catalogue
+from tests.browser.sizes import LAPTOP
 from tests.people.hands import STEP_PACE, Hands
+from tests.simulated.expect import expect
 
 
-def enter(open_page, service: str, size=(1366, 640), **options) -> Hands:
-    hands = Hands(open_page(f"/live?show={service}", size, script=STEP_PACE, motion="reduce", **options))
+def enter(open_page, service):
+    hands = Hands(open_page(f"/live?show={service}", LAPTOP, script=STEP_PACE, motion="reduce"))
     hands.start_over()
     return hands
 
 
-def follow(hands: Hands, *buttons: str) -> list[str]:
+def follow(hands, *buttons):
     """Press each of these, and return the last one's story."""
     for name in buttons:
         hands.page.locator(f'.invitation[data-action$=".{name}"][aria-disabled="false"]').wait_for(
@@ -27,8 +26,7 @@ def follow(hands: Hands, *buttons: str) -> list[str]:
     return said
 
 
-@pytest.mark.slow
-def test_the_retry_is_offered_under_the_mouse_and_commits_the_transfer(open_page):
+def test_the_retry_is_offered_and_commits_the_transfer(open_page):
     said = follow(enter(open_page, "2pc"), "crash-after-votes", "restart", "retry")
     assert said[-1].endswith(catalogue("en", "conclusions")["conclusion.commit.committed"].split(". ")[-1])
 
