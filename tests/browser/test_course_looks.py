@@ -79,10 +79,14 @@ def teachers_views(page, term):
 
 
 def students_views(page, term):
+    page.goto(f"{term.served.address}/join")
+    expect(page.locator("#code:valid")).to_have_count(1)  # until it is sent empty
+    page.locator("#enter:enabled").press("Enter")
+    expect(page.locator("#code:invalid")).to_be_focused()
     page.goto(f"{term.served.address}/course/{term.id}")
-    page.get_by_label("Student number").fill("2026008")
+    page.get_by_label("Student number").fill("2027001")
     yield "main"
-    join(page, name_of(7))
+    join(page, "Zoe Young")
     page.locator(".s-assignment").first.wait_for()
     yield "main"
     start(page, "Who can be elected?")

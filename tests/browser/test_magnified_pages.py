@@ -19,7 +19,17 @@ PAGES = (
 )
 
 
-@pytest.mark.parametrize("path", sampled(PAGES, ["/compare", "/manual/accessibility"]))
+def lose_the_focus(page):
+    """It stays where its control was."""
+    page.locator("#skip").press("Enter")
+    page.locator("main").evaluate("it => it.insertAdjacentHTML('afterbegin', '<p id=row><button>Go')")
+    page.keyboard.press("Tab")
+    expect(page.locator("#row button")).to_be_focused()  # the first link has skipped the navigation
+    page.evaluate("document.activeElement.remove()")
+    expect(page.locator("#row")).to_be_focused()
+
+
+@pytest.mark.parametrize("path", sampled(PAGES, ["/compare", "/manual/accessibility", "/tools"]))
 def test_a_page_opens_silently_and_shows_its_focus_at_400_percent(open_page, path):
     page = open_page(path, MAGNIFIED, ready=False, script=LISTENING, motion="reduce")
     expect(page.locator("#language")).to_be_enabled()
@@ -30,6 +40,8 @@ def test_a_page_opens_silently_and_shows_its_focus_at_400_percent(open_page, pat
         dress(page, WIDE)
         first, below = (page.locator(it).first.bounding_box() for it in (".c-question", ".m-hall"))
         assert first["width"] == below["width"]
+    elif path == "/tools":
+        lose_the_focus(page)
     elif path.startswith("/manual/"):  # it begins with its text
         dress(page, PHONE)
         page.evaluate("scrollTo(0, 0)")

@@ -51,21 +51,3 @@ def test_every_figure_has_its_table_and_answers_the_key(open_page, path):
     assert page.locator("[inert] .board-text").count() == 0
     page.keyboard.press("Alt+w")
     wait_to_hear(page, " are up.")
-
-
-def test_the_code_of_a_class_is_not_invalid_until_it_is_sent_empty(open_page):
-    page = opened(open_page, "/join")
-    expect(page.locator("#code:valid")).to_have_count(1)
-    page.locator("#enter:enabled").press("Enter")
-    expect(page.locator("#code:invalid")).to_be_focused()
-
-
-def test_a_lost_focus_stays_where_its_control_was(open_page):
-    page = opened(open_page, "/tools")
-    page.keyboard.press("Tab")
-    page.keyboard.press("Enter")
-    page.evaluate(ADD.replace("beforeend", "afterbegin"), "<p id=row><button>Go</button>Row</p>")
-    page.keyboard.press("Tab")
-    expect(page.locator("#row button")).to_be_focused()  # the first link has skipped the navigation
-    page.evaluate("document.activeElement.remove()")
-    expect(page.locator("#row")).to_be_focused()

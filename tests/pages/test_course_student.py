@@ -8,7 +8,6 @@ import pytest
 from app.learn.levels.shelf import level_named
 from tests.browser.sizes import PHONE, WIDE
 from tests.people.controls import in_header
-from tests.people.levels import press_move
 from tests.people.moves import play, to_screen
 from tests.people.practising import answer, having_read
 from tests.people.teaching import ADA, Course, join, link_of, start
@@ -39,8 +38,9 @@ def score(course):
 
 
 def win(page):
+    page.get_by_text("All moves as a list").click()
     for count, move in enumerate(level_named(LEVEL).challenge.solution, 1):
-        press_move(page, move)
+        page.locator(f'[data-offer="{move}"]').click()
         expect(page.locator(".lv-count b")).to_contain_text(re.compile(rf"\b{count}\b.*\d"))
     page.locator("#result").wait_for()
 
@@ -82,6 +82,7 @@ def test_an_answer_on_a_shared_phone_waits_for_its_own_student(course, device):
         tab = device(link, beside=first)
         tab.locator("dialog [value=switch]").click()
         expect(tab.locator(".s-you")).to_contain_text(name)
+        assert tab.refusals() == [f"409 POST /api/{course.path}/enter"]
 
     switch_to(bo, "Bo")
     first.get_by_role("button", name="Answer").click()
@@ -286,7 +287,7 @@ def test_answers_follow_retyped_choices_also_from_an_open_page(open_page, course
     page.locator("#editor").get_by_role("button", name="Save").click()
     page.get_by_role("button", name="Change it anyway").click()
     expect(page.locator("#editor")).to_have_count(0)
-    page.refusals()
+    assert page.refusals() == [f"409 POST /api/{course.path}/assignments/{assignment}"]
 
     phone.get_by_role("button", name="Answer").click()
     expect(phone.locator(".s-verdict")).to_contain_text("Four")

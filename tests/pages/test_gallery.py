@@ -155,7 +155,8 @@ def test_a_picture_begins_again(open_page):
 
 
 def test_a_small_still_shows_what_happens_where_nothing_breaks(open_page):
-    page = open_page("/lessons#part-2", size=PHONE, ready=False)
+    page = open_page("/lessons", size=PHONE, ready=False)
+    page.locator("details:has([data-lesson=saga]) > summary").click()
     still = page.locator("[data-lesson=saga] .g-still")
     expect(still.locator("circle[fill='var(--node)']").first).to_be_visible()
     expect(still.locator("line[stroke*='-line']")).not_to_have_count(0)

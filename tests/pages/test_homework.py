@@ -30,7 +30,7 @@ def test_from_the_front_page_to_a_link_and_to_results(open_page, served):
     teacher.get_by_text("Who can be elected?").click()
     teacher.get_by_role("button", name="Get the link").click()
     path = teacher.get_by_label("Link for students").input_value()
-    id = path.split("/")[2]
+    id = path.split("/")[4]
 
     phone = open_page(path, PHONE, ready=False)
     join(phone, "Ada")

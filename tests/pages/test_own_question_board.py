@@ -127,7 +127,7 @@ def test_a_broken_link_still_opens_a_board(open_page):
     page.get_by_role("button", name="Add server").click()
     page.keyboard.type("1 2")
     expect(page.locator("#own-status")).to_contain_text("up to index 2")
-    page.refusals()
+    assert page.refusals() == ["422 POST /api/practice/raft-safe/draft"]
 
 
 def test_a_long_answer_is_folded_after_its_timestamps(open_page):

@@ -102,5 +102,5 @@ def confirmation(page):
 
 def confirm(page):
     page.get_by_label("I’ve checked the board against my question").check()
-    page.wait_for_function("() => !document.querySelector('pq-diagram') || customElements.get('pq-diagram')")
+    page.wait_for_function("() => !document.querySelector('pq-diagram:not(:defined)')")
     confirmation(page).click()
