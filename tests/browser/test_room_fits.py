@@ -5,10 +5,11 @@ import json
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.clock import pass_time, stop_clock
+from tests.browser.clock import pass_time
 from tests.browser.pages import barriers, dress
 from tests.browser.sizes import LAPTOP, PHONE, PROJECTOR, WIDE
 from tests.people.controls import (
+    DETAILS_ON,
     in_header,
     open_class,
     show,
@@ -100,12 +101,11 @@ def test_the_header_fits_and_has_its_tabs_in_one_place_from_the_front_page_to_a_
     expect(page.locator(".lens-tab.on")).to_have_text("Znodes")
     assert page.evaluate(PLACES) == links
     expect(page.locator(".top-parts a")).to_have_text(["Learn", "Practice", "Teach"])
-    tab(page, "Raft").click()
-    page.wait_for_selector(".ready .node")
-    stop_clock(page)
     expect_narrow_header(page, ".places > summary")
     dress(page, LAPTOP)
-    page.evaluate("document.activeElement.blur()")
+    page.evaluate(DETAILS_ON)
+    page.goto(f"{served.address}/live")
+    page.wait_for_selector(".ready .node")
     expect_nothing_cut_off_in_the_top_bar(page)
 
 

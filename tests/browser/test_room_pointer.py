@@ -18,6 +18,7 @@ from tests.people.room_visits import (
     heal,
 )
 from tests.people.rooms import room_at
+from tests.serving import wait_until
 from tests.sweeping import sampled
 
 COVERED = """() => {
@@ -91,6 +92,9 @@ def test_a_mouse_hits_a_message_a_server_a_link_and_the_way_through_the_ring(ope
     open_link_between_followers(page)
     choose(page, text_of("actions.link.cut", src="n3", dst="n4"))
     pass_time(page, until=page.locator(".ring-picture:has(.cut-link)"))
+    pass_time(page, 1)
+    page.locator(GO_ON).click()  # the message's menu has stopped time, so the cut was only planned
+    wait_until(lambda: commands(room))
     assert commands(room) == ["cut n3 -> n4"]
 
     room = room_at(served, 600)

@@ -4,13 +4,15 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.clock import pass_time, stop_clock
-from tests.browser.pages import barriers
+from tests.browser.conftest import TICKS
+from tests.browser.pages import barriers, settled
 from tests.browser.sizes import LAPTOP, PHONE
 from tests.people.controls import FIRST_ACTION, drawn, skip_to_result
 from tests.people.hands import GO_ON, STEP_PACE, Hands
 from tests.people.held import CONTEXT
-from tests.people.room_visits import SEVEN_SERVICES, open_room, tab
+from tests.people.room_visits import open_room, tab
 from tests.people.rooms import room_at
+from tests.serving import serving
 from tests.sweeping import sampled
 
 FRAME = """() => [...document.querySelectorAll(
@@ -61,14 +63,22 @@ def expect_long_notice_to_cover_no_server(page):
         assert any(a[at] + a[long] <= b[at] for at, long in axes for a, b in ((notice, box), (box, notice)))
 
 
+@pytest.fixture
+def public():
+    """A server whose live room nobody may drive."""
+    with serving(live_loopback_drives=False, ticks_per_second=TICKS) as served:
+        yield served
+
+
 @pytest.mark.parametrize(("size", "font_px"), sampled(WINDOWS, [(LAPTOP, 16), (PHONE, 16)]))
-def test_a_viewers_first_press_adds_one_sign_and_moves_nothing(open_page, served, size, font_px):
-    room = room_at(served, 1000, playing=True, services=SEVEN_SERVICES, nodes=5)
-    page = open_page(room.viewer, size, script=STEP_PACE)
+def test_a_viewers_first_press_adds_one_sign_and_moves_nothing(public, open_page, size, font_px):
+    page = open_page("/healthz", size, ready=False, script=STEP_PACE)
+    page.goto(f"{public.address}/live?show=raft")
     if font_px != 16:
         set_default_font(page, font_px)
     hands, sign = Hands(page), page.locator(".own-copy summary")
     expect(page.locator(".invitation")).to_have_count(4)
+    page.locator(".node.leads").wait_for()
     stop_clock(page)
     drawn(page)
     frame, servers = page.evaluate(FRAME), page.evaluate(PLACES)
@@ -85,12 +95,14 @@ def test_a_viewers_first_press_adds_one_sign_and_moves_nothing(open_page, served
         expect(page.locator(".top-end .open-class")).to_be_in_viewport(ratio=1)
 
     skip_to_result(page)
-    pass_time(page, until=page.locator('[data-server="n5"] .cell', has_text="x="))
+    pass_time(page, until=page.locator('[data-server="n5"] .cell', has_text="x=8"))
     assert page.evaluate(PLACES) == servers
     if font_px == 16 and size in (LAPTOP, PHONE):
         expect_long_notice_to_cover_no_server(page)
     sign.press("Enter")
     expect(page.locator(".own-copy button")).to_be_in_viewport(ratio=1)
+    pass_time(page, 1)
+    settled(page)
     assert barriers(page) == []
     page.keyboard.press("Tab")
     page.keyboard.press("Enter")
