@@ -40,3 +40,8 @@ test('Undo and the actions of a room are found on a Russian keyboard', () => {
   assert.ok(!isUndo(press('y', 'KeyZ', {ctrlKey: true})));
   assert.equal(new Actions({}, roomActions).forKey(press('р', 'KeyH'))?.id, 'network.heal');
 });
+
+test('Ctrl+Z in a field is left to the field', () => {
+  assert.equal(isUndo(press('z', 'KeyZ', {ctrlKey: true})), true);
+  assert.equal(isUndo(press('z', 'KeyZ', {ctrlKey: true, target: {closest: () => ({})}})), false);
+});

@@ -190,3 +190,19 @@ def test_merged_attempts_end_with_those_that_have_come_further():
     ahead, behind = [Attempt("skill:x", 1, True, False, points=3)], [Attempt("skill:x", 2, False, False)]
     assert merged(ahead, behind) == merged(behind, ahead) == (*behind, *ahead)
     assert merged([], behind) == tuple(behind)
+
+
+def test_a_prediction_that_depends_on_chance_counts_whichever_way_the_run_goes():
+    asked = [it for it in run_of_lesson(None, "raft-election").spans if it.step.predict]
+    wrong = {it.step.id: next(c for c in it.step.predict.choices if c != it.answer) for it in asked}
+    attempt, feedback = Student(task_named("lesson:raft-election")).hand_in({"answers": wrong})
+    assert 0 < feedback["right"] == sum(it.step.predict.chance for it in asked) < len(asked)
+    assert (attempt.completes, attempt.right) == (True, False)
+
+
+def test_enough_points_complete_no_skill_while_a_wrong_rule_is_suspected():
+    student = Student(task_named("skill:raft-electable"))
+    wrong, _ = student.hand_in(student.answer(False))
+    student.attempts = [msgspec.structs.replace(wrong, points=GOAL_POINTS - 1)]
+    right, _ = student.hand_in(student.answer(True))
+    assert (right.points, bool(right.suspected), right.completes) == (GOAL_POINTS, True, False)

@@ -98,6 +98,16 @@ def test_grouping_releases_no_answer_and_the_right_one_needs_no_release():
     assert view_for_all(it.state)["question"]["tallies"] == [{"leader": 1}]
 
 
+def test_an_answer_in_extra_time_waits_like_any_other():
+    it = Lecture()
+    it.say(e.LEAD, e.Extend("p1", percent=0), e.Ask("text", "Who?"), e.Close())
+    it.say("p1", e.Late(e.Answer("q1", "rude")))
+    it.say(e.LEAD, e.Reveal())
+    assert "rude" not in it.public
+    it.say(e.LEAD, e.Release(answers=("rude",)))
+    assert "rude" in it.public
+
+
 def test_without_moderation_only_new_words_pass():
     it = Lecture()
     it.say("p1", e.Write("rude"))
