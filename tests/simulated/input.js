@@ -170,7 +170,7 @@ const ACTIONS = {
   press: (el, chord) => (el.focus(), pressKey(chord)),
   fill(el, value) {
     el.focus();
-    if (matcher(FIELDS)(el) && !/date|time/.test(el.type)) edit(el, value, 'insertText');
+    if (matcher(FIELDS)(el) && !/date|time/.test(el.type)) (el.select(), edit(el, value, 'insertText'));
     else choose(el, {value});
   },
   select(el, wanted) {

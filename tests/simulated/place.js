@@ -8,11 +8,11 @@ const withoutHash = href => href.split('#')[0];
 export function placeOf(start, tab) {
   const url = new URL(start);
   /** This page's own entries. tabs.py has the pages before. */
-  const entries = [{href: url.href, state: null}];
+  const entries = [{href: url.href, state: tab.entry?.href === url.href ? tab.entry.state : null}]; // a reload keeps it
   let at = 0;
   const keep = (state, address, step) => {
     url.href = new URL(address ?? url, url).href;
-    entries.splice((at += step), step ? Infinity : 1, {href: url.href, state});
+    entries.splice((at += step), step ? Infinity : 1, (tab.entry = {href: url.href, state}));
   };
   const announce = (oldURL, newURL = url.href) =>
     setTimeout(() => {

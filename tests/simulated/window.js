@@ -119,7 +119,9 @@ export class PageWindow {
   async fetch(url, {method = 'GET', headers = {}, body = null, signal} = {}) {
     const address = addressOf(url);
     if (FILES.test(address)) return this.nextFrame().then(async () => new Response(await this.tab.file(address)));
-    const bytes = body instanceof Blob ? await body.arrayBuffer() : (body ?? '');
+    const isForm = body instanceof URLSearchParams;
+    if (isForm) headers = {'content-type': 'application/x-www-form-urlencoded', ...headers};
+    const bytes = body instanceof Blob ? await body.arrayBuffer() : isForm ? String(body) : (body ?? '');
     const asked = {address, method, headers: Object.fromEntries(new Headers(headers)), body: Buffer.from(bytes).toBase64()};
     const answer = await this.around.fetch(JSON.stringify(asked));
     signal?.throwIfAborted();

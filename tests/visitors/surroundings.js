@@ -35,7 +35,7 @@ export class Surroundings {
         clock.later(() => timer.fn?.(), ms);
         return timer;
       },
-      clearTimeout: timer => timer && (timer.fn = null),
+      clearTimeout: timer => timer?.fn && (timer.fn = null),
     });
     document.addEventListener = (name, listener) => name === 'visibilitychange' && this.listeners.push(listener);
     Object.assign(document, {visibilityState: 'visible', hidden: false});
