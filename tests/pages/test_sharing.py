@@ -1,31 +1,30 @@
-"""An experiment is passed on: as a question before *Go on*, as an answer after it, and as a file."""
+"""An experiment is passed on: as a question before *Go on*, as an answer after it, and as a frame or file."""
 
 import re
-from pathlib import Path
 
 import pytest
-from playwright.sync_api import Page, expect
 
 from app.sim.trace import encode
 from app.texts import catalogue
 from app.web.experiment_links import read_experiment
 from tests.browser.sizes import LAPTOP, PHONE
-from tests.browser.test_class_endings import LINKS
 from tests.people.controls import from_menu, skip_to_result
 from tests.people.hands import STEP_PACE, Hands
+from tests.people.sharing import NO_PICTURES, STOP, TEXTS, WHOLE_RUN, frame_address, link_in, sentences_of
+from tests.people.znodes import TREE, forgetful_room, znode
+from tests.simulated.expect import expect
 
-TEXTS = catalogue("en", "share", "whatif")
 QUESTION = "What if “store x=8” reaches only n2, and n3 crashes, and n4 times out first?"
+
+
 BEGINNING = ["c1 sends x=8 to n3.", "n3 logs x=8 and replicates it to followers."]
+
+
 MAX_LINK_LENGTH = 500
-STOP = re.compile(
-    "|".join(re.sub(r"\{.*?}", r"[\\w, ]+", TEXTS[it]) for it in ("wave.sends", "wave.replies"))
-)
-"""The pace *Step* stops for messages that can be touched. In a frame none can."""
 
 
 @pytest.fixture
-def author(open_page) -> Hands:
+def author(open_page):
     """Has arranged the guide's example, and has not gone on."""
     hands = Hands(open_page("/live?show=raft", LAPTOP, script=STEP_PACE, motion="reduce"))
     hands.start_over()
@@ -39,18 +38,14 @@ def author(open_page) -> Hands:
 
 @pytest.fixture
 def read(open_page, served):
-    def read(link: str, size=LAPTOP, **options) -> Hands:
+    def read(link, size=LAPTOP, **options):
         address = link.removeprefix(served.address)
         return Hands(open_page(address, size, script=STEP_PACE, motion="reduce", **options))
 
     return read
 
 
-def link_in(page: Page) -> str:
-    return page.locator("dialog textarea[readonly]").input_value()
-
-
-def read_to_pose(reader: Hands) -> None:
+def read_to_pose(reader):
     expect(reader.caption).to_have_text(BEGINNING[0])
     expect(reader.page.locator(".plan")).to_have_count(0)
     reader.next.click()
@@ -58,27 +53,23 @@ def read_to_pose(reader: Hands) -> None:
     expect(reader.caption).to_have_text(QUESTION)
 
 
-def sentences_of(frame: Page) -> list[str]:
-    """Step through a paused frame or file by its slider."""
-    slider, said = frame.locator(".e-bar input"), []
-    while True:
-        words = frame.locator(".caption-words").inner_text()
-        said += [words] if words and words not in said[-1:] else []
-        position = slider.input_value()
-        slider.press("ArrowRight")
-        frame.evaluate("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))")
-        if slider.input_value() == position:
-            return said
+def choose_paused(page):
+    page.evaluate(NO_PICTURES)
+    page.get_by_text(TEXTS["share.more"]).click()
+    page.get_by_label(TEXTS["share.paused"]).check()
 
 
-def saved(page: Page, button: str, to: Path) -> Path:
-    with page.expect_download() as saving:
-        page.get_by_role("button", name=button, exact=True).click()
-    saving.value.save_as(to)
-    return to
+def copy_frame(page):
+    page.get_by_role("button", name=TEXTS["share.frame"]).click()
+    return frame_address(page)
 
 
-@pytest.mark.slow
+def address_of_file(page):
+    """Save the file, and return the address of a frame that plays its recording."""
+    _, file = page.download(page.get_by_role("button", name=TEXTS["share.file"], exact=True).click)
+    return "/embed/#run=" + re.search(r'<script type="text/plain" id="tape">([^<]+)', file.decode())[1]
+
+
 def test_a_question_waits_at_its_marks_and_can_be_read_again_and_changed(author, read, served):
     expect(author.caption).to_have_text(QUESTION)
     author.page.locator(".topbar .share").click()
@@ -112,7 +103,7 @@ def test_a_question_waits_at_its_marks_and_can_be_read_again_and_changed(author,
     expect(page.locator("dialog [name=title]")).to_have_value(re.compile("n2 times out first"))
 
 
-def test_the_link_the_file_and_the_still_tell_the_same_answer(author, read, served, tmp_path):
+def test_the_link_and_the_file_tell_the_same_answer(author, read, served):
     page = author.page
     author.go()
     story = [*BEGINNING, *author.story()]
@@ -124,14 +115,8 @@ def test_the_link_the_file_and_the_still_tell_the_same_answer(author, read, serv
     before, title = link_in(page), "Is <b>x=8</b> safe?"
     page.locator("dialog [name=title]").fill(title)
     expect(page.locator("dialog textarea[readonly]")).not_to_have_value(before)
-    page.get_by_text(TEXTS["share.more"]).click()
-    page.get_by_label(TEXTS["share.paused"]).check()
-    file = saved(page, TEXTS["share.file"], tmp_path / "run.html")
-    drawing = saved(page, "SVG", tmp_path / "still.svg").read_text(encoding="utf-8")
-    still = re.sub(r"<[^>]*>", "", drawing)
-    assert not [it for it in ("safe?", "reaches only", "n3 crashes", "waiting") if it not in still]
-    assert "term 2" not in still
-    assert drawing.count("textLength") == drawing.count('lengthAdjust="spacingAndGlyphs"') > 0
+    choose_paused(page)
+    file = address_of_file(page)
     rooms = set(served.hub.rooms)
 
     reader = read(link_in(page))
@@ -145,42 +130,37 @@ def test_the_link_the_file_and_the_still_tell_the_same_answer(author, read, serv
     last = min(line.head, originals[0].head)
     assert encode(line.events(1, last)) == encode(originals[0].events(1, last))
 
-    page.goto(file.as_uri())
+    page.goto(file)
     expect(page.locator(".e-title")).to_have_text(f"“{title}”")
     assert sentences_of(page) == [it for it in story if not STOP.fullmatch(it)]
 
 
-@pytest.mark.slow
 def test_a_questions_frame_ends_at_its_marks_in_the_readers_language(author, open_page, served):
     page = author.page
     from_menu(page, "Share")
-    page.get_by_text(TEXTS["share.more"]).click()
-    page.get_by_label(TEXTS["share.paused"]).check()
-    page.get_by_role("button", name=TEXTS["share.frame"]).click()
-    address = re.search(r'src="([^"]*)"', page.locator(".sh-frame").input_value())[1].replace("&amp;", "&")
-    frame = open_page(address.removeprefix(served.address), (720, 450), locale="zh-CN")
+    choose_paused(page)
+    frame = open_page(copy_frame(page), (720, 450), locale="zh-CN")
     expect(frame.locator(".e-title")).to_contain_text("n3 宕机，并且 n4 最先超时，会怎样？")
     said = sentences_of(frame)
     assert (len(said), said[-1][:2]) == (3, "假设")
     expect(frame.locator(".e-act")).to_have_attribute("href", link_in(page).removeprefix(served.address))
 
 
-@pytest.mark.slow
-def test_a_whole_run_fits_a_frame_and_a_press_meanwhile_waits_its_turn(open_page, served):
-    link = f"/open?show=raft#e={LINKS['raft: a timer as an action of its own']}"
+def test_a_whole_run_fits_a_frame_and_a_press_meanwhile_waits_its_turn(open_page):
+    link = f"/open?show=raft#e={WHOLE_RUN}"
     page = open_page(link, LAPTOP, script=STEP_PACE, motion="reduce")
     story = [it for it in Hands(page).story() if not STOP.fullmatch(it)]
     from_menu(page, "Share")
-    page.get_by_text(TEXTS["share.more"]).click()
-    page.get_by_label(TEXTS["share.paused"]).check()
-    buttons = [page.get_by_role("button", name=it, exact=True) for it in (TEXTS["share.frame"], "PNG")]
-    with page.expect_download():
-        page.evaluate("all => all.forEach(it => it.click())", [it.element_handle() for it in buttons])
-    address = re.search(r'src="([^"]*)"', page.locator(".sh-frame").input_value())[1].replace("&amp;", "&")
-    assert sentences_of(open_page(address.removeprefix(served.address), (720, 450))) == story
+    choose_paused(page)
+    with page.at_once():
+        for name in (TEXTS["share.frame"], "PNG"):
+            page.get_by_role("button", name=name, exact=True).click()
+    page.world.until(lambda: page.downloads)
+    page.goto(frame_address(page))
+    page.wait_for_selector(".ready .node")
+    assert sentences_of(page) == story
 
 
-@pytest.mark.slow
 def test_requests_on_two_tabs_are_both_told_and_a_question_stands_alone(open_page, read):
     hands = Hands(open_page("/live?show=raft", LAPTOP, script=STEP_PACE, motion="reduce"))
     page = hands.page
@@ -202,7 +182,6 @@ def test_requests_on_two_tabs_are_both_told_and_a_question_stands_alone(open_pag
     expect(read(link_in(page)).caption).to_contain_text("transfer")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("tab", "presses", "picture"),
     [
@@ -215,8 +194,8 @@ def test_requests_on_two_tabs_are_both_told_and_a_question_stands_alone(open_pag
     ],
     ids=["nwr", "tree"],
 )
-def test_a_tab_with_its_own_picture_has_it_in_every_form(open_page, served, tmp_path, tab, presses, picture):
-    def visit(address: str, size=LAPTOP) -> Page:
+def test_a_tab_with_its_own_picture_has_it_in_every_form(open_page, served, tab, presses, picture):
+    def visit(address, size=LAPTOP):
         address = address.removeprefix(served.address).replace("&amp;", "&")
         return open_page(address, size, ready=False, script=STEP_PACE, motion="reduce")
 
@@ -231,23 +210,18 @@ def test_a_tab_with_its_own_picture_has_it_in_every_form(open_page, served, tmp_
     from_menu(page, "Share")
     title, link = page.locator("dialog [name=title]").input_value(), link_in(page)
     assert "command" not in title
-    page.get_by_text(TEXTS["share.more"]).click()
-    page.get_by_label(TEXTS["share.paused"]).check()
-    page.get_by_role("button", name=TEXTS["share.frame"]).click()
-    expect(page.locator("dialog li", has_text=TEXTS["share.frame"]).locator("progress")).to_be_visible()
-    frame = visit(re.search(r'src="([^"]*)"', page.locator(".sh-frame").input_value())[1], (720, 450))
-    page.goto(saved(page, TEXTS["share.file"], tmp_path / "run.html").as_uri())
+    choose_paused(page)
+    frame = visit(copy_frame(page), (720, 450))
+    page.goto(address_of_file(page))
 
     told = Hands(visit(link)).story()
     assert [it for it in story[1:] if it not in told and "drag" not in it] == []
     for form in (frame, page):
         expect(form.locator(".e-title")).to_have_text(title)
         assert sentences_of(form) == told
-        drawn, caption = (form.locator(it).bounding_box() for it in (picture, ".caption-words"))
-        assert drawn["y"] + drawn["height"] <= caption["y"] + 1
+        expect(form.locator(picture)).to_be_visible()
 
 
-@pytest.mark.slow
 def test_the_result_of_a_link_is_its_last_actions_and_stays(author, read):
     author.go()
     skip_to_result(author.page)
@@ -269,7 +243,6 @@ def test_the_result_of_a_link_is_its_last_actions_and_stays(author, read):
     expect(reader.caption).to_contain_text(" sends ")
 
 
-@pytest.mark.slow
 def test_a_question_is_asked_again_from_the_start_and_keeps_its_heading_when_changed(author, read):
     from_menu(author.page, "Share")
     reader = read(link_in(author.page))
@@ -288,19 +261,11 @@ def test_a_question_is_asked_again_from_the_start_and_keeps_its_heading_when_cha
     expect(heading).to_have_text(changed)
 
 
-@pytest.mark.slow
-def test_the_ending_is_not_painted_before_the_scripts_run(author, open_page, served):
-    author.go()
-    from_menu(author.page, "Share")
-    link = link_in(author.page)
-    page = open_page("/open", ready=False)
-    page.route(re.compile(r"room-main[^/]*\.js"), lambda route: route.fulfill(content_type="text/javascript"))
-    page.goto(link)
-    expect(page.locator(".first-picture")).to_have_count(1)
-    expect(page.locator(".first-picture")).to_be_hidden()
-
-
-@pytest.mark.parametrize("rest", ["#e=400.ZZBBbsMgEEX3", ""])
-def test_a_cut_link_says_so(open_page, rest):
-    page = open_page(f"/open?show=raft{rest}", ready=False)
-    expect(page.locator("#opening")).to_have_text(TEXTS["errors.link-cut"])
+def test_an_exported_file_has_the_znodes_that_the_logs_have_lost(open_page, served):
+    page = open_page(forgetful_room(served, 6000, playing=False).viewer + TREE, LAPTOP)
+    expect(znode(page, "/old")).to_be_visible()
+    page.evaluate("quorumscopeModules.get('js/room/room.js').context.dialogs.exports()")
+    page.locator("dialog[open]").wait_for()
+    page.evaluate(NO_PICTURES)
+    page.goto(address_of_file(page))
+    expect(znode(page, "/old")).to_contain_text("kept")

@@ -1,9 +1,15 @@
 """A roster and marks from a Korean Windows, on a page in English."""
 
-from playwright.sync_api import expect
-
-from tests.browser.test_teaching import go_to, press
 from tests.people.term import Term
+from tests.simulated.expect import expect
+
+
+def press(within, name):
+    within.get_by_role("button", name=name).first.click()
+
+
+def go_to(page, view):
+    page.locator(".tc-tabs").get_by_role("link", name=view).click()
 
 
 def upload(page, where, text):

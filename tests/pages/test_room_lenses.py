@@ -1,30 +1,22 @@
 """Any protocol is drawn: by its own lens if it has one, else from what the server says of it."""
 
-from __future__ import annotations
-
-import json
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from typing import Any, ClassVar
 
 import msgspec
 import pytest
-from playwright.sync_api import Page, expect
 
-from app.resources import SCENARIOS, STATIC
-from app.sim.spacetime import COLOURS
+from app.resources import SCENARIOS
 from app.texts import add_texts, full_catalogue
-from protocols.actor import FAMILIES, Actor, Effects, Message, Rule, Span, State, Volatile
+from protocols.actor import Actor, Effects, Message, Rule, Span, State, Volatile
 from protocols.client import ClientReply, ClientRequest
 from protocols.registry import PROTOCOLS, Protocol
-from tests.browser.conftest import Js, OpenPage
-from tests.browser.sizes import PHONE
-from tests.browser.test_panels_room import branch_of
 from tests.people.controls import DETAILS_ON, choose, drawn, said_of, share, text_of
-from tests.people.rooms import Room, room_at
-from tests.serving import Served
-
-MakeRoom = Callable[..., Room]
+from tests.people.rooms import room_at
+from tests.people.stages import branch_of
+from tests.simulated.expect import expect
+from tests.sweeping import sampled
 
 
 class Hail(Message, frozen=True):
@@ -83,17 +75,14 @@ class Hailer(Actor[HailerState, HailerOptions]):
 
 
 @pytest.fixture
-def hailer(registry: None) -> None:
+def hailer(registry):
     rules = {"hailed": Rule("§1", mark="commit")}
     PROTOCOLS["hailer"] = Protocol(Hailer, HailerState, HailerOptions, rules)
     add_texts("hailer", {"rule.hailer.hailed": "{node} has been hailed back."})
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("hailer")
-def test_a_protocol_without_a_lens_is_drawn_and_told_what_to_do(
-    open_page: OpenPage, make_room: MakeRoom
-) -> None:
+def test_a_protocol_without_a_lens_is_drawn_and_told_what_to_do(open_page, make_room):
     """What its description offers is in the menus: orders with their arguments, and operations."""
     room = make_room(services=["hailer"], nodes=3, clients=1)
     page = open_page(room.driver)
@@ -114,44 +103,24 @@ def test_a_protocol_without_a_lens_is_drawn_and_told_what_to_do(
     page.locator('.client[data-node="c1"]').click()
     expect(page.locator(".menu-form select").first).to_have_value("shout")
     expect(page.locator(".menu-form select").first.locator("option")).to_have_count(1)
+    page.keyboard.press("Escape")
+    page.locator(".client").blur()
+
+    page.keyboard.press("?")
+    expect(page.locator(".p-kinds li")).to_have_text(["HHail", "+HailAck", re.compile("ClientRequest")])
+    expect(page.locator(".p-kinds .m-ack")).to_be_visible()
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("hailer")
-def test_a_page_loads_the_lenses_of_its_room_and_no_others(served: Served, make_room: MakeRoom) -> None:
+def test_a_page_loads_the_lenses_of_its_room_and_no_others(served, make_room):
     raft = served.http.get(make_room().viewer).text
     assert "/js/lenses/raft.js" in raft
     other = served.http.get(make_room(services=["hailer"], nodes=3).viewer).text
     assert "/js/lenses/raft.js" not in other
 
 
-@pytest.mark.slow
-def test_every_family_has_its_colour_in_every_theme() -> None:
-    tokens = (STATIC / "css" / "tokens.css").read_text(encoding="utf-8")
-    light, dark, projector = re.split(r"\[data-theme=", tokens)
-    for theme in (light, dark, projector):
-        for family in FAMILIES:
-            assert re.search(rf"--{family}: #", theme), family
-    for family, colour in COLOURS.items():  # the picture that the server draws is on paper
-        line = re.search(rf"--{family}-line: (#\w+)", light) or re.search(rf"--{family}: (#\w+)", light)
-        assert line, family
-        assert line[1] == colour, family
-
-
-@pytest.mark.parametrize("lang", ["en", "zh"])
-def test_every_mark_of_a_log_has_its_texts(lang: str) -> None:
-    words = json.loads((STATIC / "i18n" / lang / "panels.json").read_text(encoding="utf-8"))
-    for lens in (STATIC / "js" / "lenses").glob("*.js"):
-        for key in re.findall(r"\['(\w+)', s\.", lens.read_text(encoding="utf-8")):
-            assert f"panels.logs.legend.{key}" in words, (lens.name, key)
-
-
-# --- several services in one room ---------------------------------------------------------------------------
-
-
-@pytest.mark.slow
 @pytest.mark.usefixtures("hailer")
-def test_tabs_choose_the_service_and_the_address_keeps_it(open_page: OpenPage, make_room: MakeRoom) -> None:
+def test_tabs_choose_the_service_and_the_address_keeps_it(open_page, make_room):
     room = make_room(services=["raft", "hailer"], nodes=3, clients=1)
     page = open_page(room.driver)
     tabs = page.locator("button.lens-tab:not(.pairing)")
@@ -169,41 +138,11 @@ def test_tabs_choose_the_service_and_the_address_keeps_it(open_page: OpenPage, m
     page.locator(".menu-form input:visible").first.fill("hello")
     page.get_by_role("button", name=text_of("stage.form.send"), exact=True).click()
     expect(page.locator('.client[data-node="c1"] .note')).to_have_text(re.compile("shout hello"))
+    page.keyboard.press("Escape")
 
 
-@pytest.mark.slow
-def test_the_scrubber_marks_what_happened_to_the_services_on_stage(modules: Js) -> None:
-    marked = modules("""
-        const {Playhead} = await m('core/playhead.js');
-        const {Store} = await m('core/store.js');
-        const {Scrubber} = await m('room/views/transport-scrubber.js');
-        const store = new Store({fetchJson: async () => []});
-        const playhead = new Playhead(store, {reduced: () => true});
-        store.receive({type: 'welcome', room: {id: 'r', services: {}}, you: {}, people: {},
-          branches: [{id: 'b1', parent: null, oldest: 1}], branch: 'b1', oldest: 1, now: 10000,
-          view: {seq: 7, time: 10000, nodes: {}, messages: {}, network: {}, laws: {}},
-          transport: {playing: false, speed: 0.01, now: 10000}});
-        store.keepMarks('b1', [[2, 1000, 'election', 'n1', 'raft'], [5, 2000, 'election', 'n2', 'zab'],
-          [6, 5000, 'crash', 'n1', '']]);
-        const i18n = {t: key => key, time: String}, lenses = {onStage: lens => lens};
-        const ctx = {store, playhead, i18n, lenses, lens: {}, actions: {}};
-        const scrubber = new Scrubber(document.createElement('div'), ctx);
-        scrubber.width = 600; // it is in no page, and marks need room
-        return [[], ['raft']].map(services => {
-          playhead.services = services;
-          scrubber.draw(playhead.shown, {all: true});
-          const crowns = scrubber.marks.querySelector('.election').getAttribute('d').split('M').length - 1;
-          return [crowns, !!scrubber.marks.querySelector('.crash')];
-        });
-    """)
-    assert marked == [[2, True], [1, True]]
-
-
-@pytest.mark.slow
 @pytest.mark.usefixtures("hailer")
-def test_two_services_stand_side_by_side_and_share_faults_and_moment(
-    open_page: OpenPage, make_room: MakeRoom
-) -> None:
+def test_two_services_stand_side_by_side_and_share_faults_and_moment(open_page, make_room):
     room = make_room(services=["raft", "hailer"], nodes=3, clients=1)
     page = open_page(f"{room.viewer}?show=raft,hailer#driver={room.token}", script=DETAILS_ON)
     left, right = page.locator('.stage-box[data-service="raft"]'), page.locator('[data-service="hailer"]')
@@ -237,45 +176,8 @@ def test_two_services_stand_side_by_side_and_share_faults_and_moment(
     expect(page).to_have_url(re.compile(r"\?show=hailer,raft$"))
 
 
-NOTE_HEIGHTS = """
-  globalThis.heights = new Set();
-  new MutationObserver(() => {
-    if (document.querySelector('.stage .node')) heights.add(document.querySelector('.stage').clientHeight);
-  }).observe(document, {subtree: true, childList: true, attributes: true});
-"""
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("size", [(1440, 900), (1366, 650)])
-def test_two_rings_stay_in_place_when_the_table_under_them_comes(
-    open_page: OpenPage, make_room: MakeRoom, size: tuple[int, int]
-) -> None:
-    room = make_room(services=["raft", "paxos"], nodes=3, clients=1)
-    page = open_page(
-        f"{room.viewer}?show=raft,paxos#driver={room.token}", size=size, script=DETAILS_ON + NOTE_HEIGHTS
-    )
-    expect(page.locator(".race td").first).to_be_visible()
-    assert page.evaluate("heights.size") == 1
-
-
-@pytest.mark.slow
 @pytest.mark.usefixtures("hailer")
-def test_with_details_on_a_phone_two_services_stand_over_each_other(
-    open_page: OpenPage, make_room: MakeRoom
-) -> None:
-    room = make_room(services=["raft", "hailer"], nodes=5)
-    page = open_page(f"{room.viewer}?show=raft,hailer", size=PHONE, script=DETAILS_ON)
-    over, under = page.evaluate(
-        "[...document.querySelectorAll('.stage-box')].map(box => box.getBoundingClientRect().toJSON())"
-    )
-    assert over["x"] == under["x"]
-    assert under["y"] >= over["bottom"]
-    assert over["width"] == PHONE[0]
-
-
-@pytest.mark.slow
-@pytest.mark.usefixtures("hailer")
-def test_a_link_to_a_moment_shows_the_same_stages(open_page: OpenPage, make_room: MakeRoom) -> None:
+def test_a_link_to_a_moment_shows_the_same_stages(open_page, make_room):
     room = make_room(services=["raft", "hailer"], nodes=3)
     page = open_page(f"{room.viewer}?show=hailer")
     share(page)
@@ -285,21 +187,7 @@ def test_a_link_to_a_moment_shows_the_same_stages(open_page: OpenPage, make_room
     expect(said_of(again, "n1", "epoch 3")).to_be_visible()
 
 
-@pytest.mark.slow
-@pytest.mark.usefixtures("hailer")
-def test_the_help_sheet_shows_the_messages_of_the_protocol_on_stage(
-    open_page: OpenPage, make_room: MakeRoom
-) -> None:
-    page = open_page(make_room(services=["hailer"], nodes=3).driver)
-    page.keyboard.press("?")
-    expect(page.locator(".p-kinds li")).to_have_text(["HHail", "+HailAck", re.compile("ClientRequest")])
-    expect(page.locator(".p-kinds .m-ack")).to_be_visible()
-
-
-@pytest.mark.slow
-def test_who_is_blocked_says_for_how_long_it_has_held_its_locks(
-    served: Served, open_page: OpenPage, make_room: MakeRoom
-) -> None:
+def test_who_is_blocked_says_for_how_long_it_has_held_its_locks(served, open_page, make_room):
     """They are taken at 30 ms."""
     begin = ["request c1 transfer 1000 at n1"]
     script = [{"at": "10ms", "do": begin}, {"at": "35ms", "do": ["crash n1"]}]
@@ -313,8 +201,7 @@ def test_who_is_blocked_says_for_how_long_it_has_held_its_locks(
     expect(page.locator(".lane-span.blocked")).to_have_count(2)
 
 
-@pytest.mark.slow
-def test_a_stale_answer_is_a_green_apple_and_says_so(open_page: OpenPage, served: Served) -> None:
+def test_a_stale_answer_is_a_green_apple_and_says_so(open_page, served):
     """W + R ≤ N: c2 was given “old” although “new” was written; n3 has it by the end."""
     text = (SCENARIOS / "quorum" / "11-nwr-stale-read.toml").read_text(encoding="utf-8")
     made = served.http.post("/api/rooms", json={"toml": text}).json()
@@ -327,16 +214,47 @@ def test_a_stale_answer_is_a_green_apple_and_says_so(open_page: OpenPage, served
     expect(page.locator(".board").first).to_contain_text("Stale read: c2 got x = old, not new.")
 
 
-@pytest.mark.slow
-def test_a_replica_without_a_version_holds_a_hollow_apple(open_page: OpenPage, make_room: MakeRoom) -> None:
+def test_a_replica_without_a_version_holds_a_hollow_apple(open_page, make_room):
     room = make_room(services=["quorum"], nodes=6, clients=1, speed=0.001)
     page = open_page(room.driver)
     expect(page.locator(".board .apple.hollow .flesh:visible")).to_have_count(3)  # N = 3 of the six
 
 
+def test_the_scrubber_marks_what_happened_to_the_services_on_stage(open_page):
+    marked = open_page("/healthz", ready=False).evaluate("""async () => {
+        const m = path => importModule(`/static/js/${path}`).then(it => it.namespace ?? it);
+        const {Playhead} = await m('core/playhead.js');
+        const {Store} = await m('core/store.js');
+        const {Scrubber} = await m('room/views/transport-scrubber.js');
+        const store = new Store({fetchJson: async () => []});
+        const playhead = new Playhead(store, {reduced: () => true});
+        store.receive({type: 'welcome', room: {id: 'r', services: {}}, you: {}, people: {},
+          branches: [{id: 'b1', parent: null, oldest: 1}], branch: 'b1', oldest: 1, now: 10000,
+          view: {seq: 7, time: 10000, nodes: {}, messages: {}, network: {}, laws: {}},
+          transport: {playing: false, speed: 0.01, now: 10000}});
+        store.keepMarks('b1', [[2, 1000, 'election', 'n1', 'raft'], [5, 2000, 'election', 'n2', 'zab'],
+          [6, 5000, 'crash', 'n1', '']]);
+        const i18n = {t: key => key, time: String}, lenses = {onStage: lens => lens};
+        const ctx = {store, playhead, i18n, lenses, lens: {}, actions: {}};
+        const scrubber = new Scrubber(document.createElement('div'), ctx);
+        scrubber.width = 600; // it is in no page, and marks need room
+        return [[], ['raft']].map(services => {
+          playhead.services = services;
+          scrubber.draw(playhead.shown, {all: true});
+          const crowns = scrubber.marks.querySelector('.election').getAttribute('d').split('M').length - 1;
+          return [crowns, !!scrubber.marks.querySelector('.crash')];
+        });
+    }""")
+    assert marked == [[2, True], [1, True]]
+
+
 KIND = "|".join(sorted({key.partition(".")[0] for key in full_catalogue("en")}))
+
+
 KEY = re.compile(rf"(?<![\w./-])(?:{KIND})(?:\.[a-z0-9-]+)+(?![\w/(])")
 """How a text looks that the page does not have."""
+
+
 SAID = """() => {
   const told = ['title', 'aria-label', 'alt', 'placeholder'];
   const every = [...document.querySelectorAll('body *')];
@@ -347,7 +265,7 @@ SAID = """() => {
 """All that can be read or heard on the page."""
 
 
-def missing(page: Page) -> dict[str, set[str]]:
+def missing(page):
     """By the tab of a protocol: what can be read or heard there and is no text."""
     found = {}
     for tab in page.locator("button.lens-tab:not(.pairing)").all():
@@ -358,11 +276,10 @@ def missing(page: Page) -> dict[str, set[str]]:
     return {name: keys for name, keys in found.items() if keys}
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("services", [list(PROTOCOLS)[first::3] for first in range(3)], ids="+".join)
-def test_a_room_of_any_protocol_has_all_its_texts(
-    open_page: OpenPage, served: Served, services: list[str]
-) -> None:
+@pytest.mark.parametrize(
+    "services", sampled([list(PROTOCOLS)[first::9] for first in range(9)], 1), ids="+".join
+)
+def test_a_room_of_any_protocol_has_all_its_texts(open_page, served, services):
     """Several in one room. At the beginning, and when something has happened."""
     room = room_at(served, 0, services=services, nodes=4)
     line = served.hub.rooms[room.id].tree.current.timeline

@@ -1,17 +1,15 @@
-"""The ring with shelves in a real page: what a click hits, forced colours, and a comparison on a phone."""
-
-import re
-
-import pytest
-from playwright.sync_api import expect
+"""Two protocols in one room, on a phone."""
 
 from app.texts import catalogue
-from tests.browser.sizes import LAPTOP, PHONE
+from tests.browser.sizes import PHONE
 from tests.people.controls import drawn, from_menu, show_me
 from tests.people.hands import STEP_PACE, Hands
 from tests.people.rooms import room_at
+from tests.simulated.expect import expect
 
 BLOCKS = catalogue("en", "conclusions")["comparison.outcome.blocked"]
+
+
 NEXT_OR_SAID = """words => {
   const box = document.querySelector('.stage-box.focus');
   const said = box.querySelector('.caption-words').textContent;
@@ -20,26 +18,11 @@ NEXT_OR_SAID = """words => {
 }"""
 
 
-def test_the_middle_of_a_server_crashes_it_and_its_shelf_opens_the_menu(open_page, served):
-    room = room_at(served, 1000, services=["raft"], nodes=5)
-    page = open_page(room.driver, LAPTOP, script=STEP_PACE, forced_colors="active")
-    ink = page.evaluate("getComputedStyle(document.body).color")
-    expect(page.locator(".node text").first).to_have_css("fill", ink)
-    expect(page.locator(".node .body").first).not_to_have_css("fill", ink)
-    expect(page.get_by_role("rowheader", name=re.compile(r"^n\d"))).to_have_count(5)
-
-    page.locator('[data-server="n2"] .cell').first.click()
-    expect(page.locator(".menu")).to_contain_text("n2")
-    page.keyboard.press("Escape")
-    page.locator('[data-node="n2"]').click()
-    expect(page.locator(".node.crashed")).to_have_attribute("data-node", "n2")
-
-
-def read_until(hands: Hands, words: str) -> list[str]:
+def read_until(hands, words):
     """Press *Next* up to these words, and return whose stories were told, in their order."""
     told: list[str] = []
     while True:
-        service, said = hands.page.wait_for_function(NEXT_OR_SAID, arg=words).json_value()
+        service, said = hands.page.wait_for_function(NEXT_OR_SAID, arg=words)
         told += [] if service in told[-1:] else [service]
         if words in said:
             return told
@@ -47,9 +30,8 @@ def read_until(hands: Hands, words: str) -> list[str]:
         drawn(hands.page)
 
 
-@pytest.mark.slow
 def test_a_phone_tells_one_half_then_the_other_and_then_compares(open_page, served):
-    def enter(address: str) -> Hands:
+    def enter(address):
         return Hands(open_page(address, PHONE, script=STEP_PACE, motion="reduce"))
 
     author = enter("/live?show=2pc")
@@ -63,3 +45,11 @@ def test_a_phone_tells_one_half_then_the_other_and_then_compares(open_page, serv
     from_menu(author.page, "Share")
     link = author.page.locator("dialog textarea[readonly]").input_value()
     assert read_until(enter(link.removeprefix(served.address)), BLOCKS) == ["2pc", "3pc"]
+
+
+def test_two_protocols_on_a_phone_offer_to_crash_the_leader(open_page, served):
+    room = room_at(served, 2500, playing=True, services=["raft", "zookeeper"])
+    page = open_page(room.driver.replace("#", "?show=raft,zookeeper#"), PHONE)
+    expect(page.locator(".forward-button")).to_have_text("Crash the leader")
+    page.locator(".try > summary").click()
+    expect(page.locator(".try .invitation")).to_have_text(["Send to both", "Cut the network"])

@@ -1,51 +1,36 @@
-"""ZooKeeper's panels: the znodes of a server, a shell, and the way of one request."""
+"""ZooKeeper's panels: the znodes of a server, a shell, sessions, and the way of one request."""
 
-from __future__ import annotations
-
+import asyncio
 import base64
 import json
 import re
-from pathlib import Path
-from typing import Any
 
 import pytest
-from playwright.sync_api import Page, Route, expect
 
-from tests.browser.conftest import OpenPage
-from tests.browser.pages import dress
-from tests.browser.sizes import PHONE
+from tests.browser.sizes import PHONE, viewport
 from tests.people.controls import DETAILS_ON, show, text_of
-from tests.people.rooms import Room, room_at
-from tests.serving import Served
-from tests.zookeeper.live import eventually
+from tests.people.rooms import room_at
+from tests.people.znodes import CALM, act, exported, find, row, show_tools
+from tests.simulated.expect import expect
 
-ANYONE = [{"perms": 31, "scheme": "world", "id": "anyone"}]
 SHELL = [
     "tell c1 zk 'create /a one'",
     "tell c1 zk 'create -e -s /a/e- x'",
     *(f"tell c1 zk 'create /{name}'" for name in ("b", "edited", "hostile", "imported", "kept")),
     "tell c1 zk 'get -w /kept'",
 ]
-CALM = {
-    "zookeeper": {"maxSessionTimeout": "1h", "tick": "500ms"},
-    "client-zookeeper": {"sessionTimeout": "1h"},
-}
-"""Nobody says all the time that it is there."""
 
 
 @pytest.fixture
-def room(served: Served) -> Room:
-    """Its ensemble works already, at full speed: a hop takes twenty milliseconds. It may open ports. The live
-    room has none: its ensemble would compute through all tests."""
-    ports = served.state.client_ports
-    ports.settings = ports.settings.model_copy(update={"zookeeper": True})
+def room(served):
+    """Its ensemble works already, at full speed: a hop takes twenty milliseconds."""
     script = [{"at": "1500ms", "do": SHELL}]
     config = {"services": ["zookeeper"], "nodes": 3, "clients": 1, "script": script, "options": CALM}
     return room_at(served, 2500, playing=True, speed=1, **config)
 
 
 @pytest.fixture
-def znodes(room: Room, open_page: OpenPage) -> Page:
+def znodes(room, open_page):
     """The driver's page, at the top of the tree."""
     driver = open_page(room.driver, motion="reduce")
     show_tools(driver)
@@ -54,33 +39,7 @@ def znodes(room: Room, open_page: OpenPage) -> Page:
     return driver
 
 
-def show_tools(page: Page) -> None:
-    """Open the explorer with its search, its choice of servers and all actions."""
-    show(page, "znodes")
-    page.get_by_role("button", name=text_of("zk.tools")).click()
-
-
-def row(page: Page, path: str) -> Any:
-    return page.locator(f'.zt-item[data-path="{path}"]')
-
-
-def find(page: Page, path: str) -> None:
-    page.get_by_role("searchbox").fill(path)
-    page.get_by_role("searchbox").press("Enter")
-    expect(row(page, path)).to_have_attribute("aria-selected", "true")
-
-
-def act(page: Page, name: str) -> Any:
-    """A button of the chosen znode. *More* is opened if it is not one of the usual three."""
-    if name not in ("Edit", "New child", "Watch", "Stop watching"):
-        more = page.locator(".z-right .z-more")
-        if more.get_attribute("aria-expanded") == "false":
-            more.click()
-    return page.locator(".z-actions").get_by_role("button", name=name, exact=True)
-
-
-@pytest.mark.slow
-def test_the_tree_by_keyboard_and_an_edit_that_the_ensemble_makes(znodes: Page) -> None:
+def test_the_tree_by_keyboard_and_an_edit_that_the_ensemble_makes(znodes):
     page = znodes
     row(page, "/a").click()
     tree = page.get_by_role("tree")
@@ -108,13 +67,11 @@ def test_the_tree_by_keyboard_and_an_edit_that_the_ensemble_makes(znodes: Page) 
     expect(page.locator(".z-data")).to_have_text("two “both” ' and \"\nlines")
     expect(page.locator(".z-stat")).to_be_hidden()
     page.get_by_text("Stat and access control").click()
-    page.mouse.move(0, 0)  # or the row that scrolls under it is explained
     page.locator(".z-stat div", has_text="dataVersion").focus()
     expect(page.locator(".z-about")).to_contain_text("times this znode’s data has been set")
 
 
-@pytest.mark.slow
-def test_a_change_behind_ones_back_is_told_and_a_refusal_too(znodes: Page, room: Room) -> None:
+def test_a_change_behind_ones_back_is_told_and_a_refusal_too(znodes, room):
     page = znodes
     find(page, "/a")
     act(page, "Edit").click()
@@ -127,8 +84,7 @@ def test_a_change_behind_ones_back_is_told_and_a_refusal_too(znodes: Page, room:
     expect(row(page, "/a")).to_be_visible()
 
 
-@pytest.mark.slow
-def test_a_server_that_lags_is_seen_beside_the_leader(znodes: Page, room: Room) -> None:
+def test_a_server_that_lags_is_seen_beside_the_leader(znodes, room):
     """Until it has caught up."""
     page = znodes
     room.command("tell c1 connect n2")
@@ -139,9 +95,15 @@ def test_a_server_that_lags_is_seen_beside_the_leader(znodes: Page, room: Room) 
     room.command("resume n1")
     expect(row(page, "/late")).to_have_accessible_name("/late")
 
+    room.command("tell c1 zk 'create /build-1767225600000 a'")
+    expect(row(page, "/build-1767225600000")).to_be_attached()
+    find(page, "/build-1767225600000")
+    expect(page.locator(".z-path")).to_contain_text("build-1767225600000")
+    expect(page.locator(".z-what")).to_have_text("A persistent znode.", use_inner_text=True)
+
 
 @pytest.mark.basic
-def test_the_shell_completes_runs_and_shows_what_a_line_did(znodes: Page) -> None:
+def test_the_shell_completes_runs_and_shows_what_a_line_did(znodes):
     page = znodes
     show(page, "shell")
     line = page.get_by_label("A line of the shell")
@@ -177,12 +139,11 @@ def test_the_shell_completes_runs_and_shows_what_a_line_did(znodes: Page) -> Non
     expect(stops.first).to_contain_text("create /b/c")
 
 
-@pytest.mark.slow
-def test_a_clients_menu_leads_to_its_shell_where_time_can_go_on(znodes: Page) -> None:
+def test_a_clients_menu_leads_to_its_shell_where_time_can_go_on(znodes):
     """On a phone the panel lies over the button that plays."""
     page = znodes
     page.keyboard.press("p")
-    dress(page, PHONE)
+    page.set_viewport_size(viewport(PHONE))
     page.get_by_role("button", name="Pause", exact=True).click()
     page.locator('[data-node="c1"]').click()
     page.get_by_role("menuitem", name="Type commands").click()
@@ -199,8 +160,7 @@ def test_a_clients_menu_leads_to_its_shell_where_time_can_go_on(znodes: Page) ->
     expect(page.get_by_role("group", name="Output of the shell")).to_contain_text("Created /called")
 
 
-@pytest.mark.slow
-def test_a_session_whose_client_is_gone_is_ended_by_hand(znodes: Page, room: Room) -> None:
+def test_sessions_and_watches_are_listed_and_a_session_whose_client_is_gone_is_ended_by_hand(znodes, room):
     page = znodes
     room.command("join k1 on zookeeper")
     room.command("tell k1 zk 'create -e /left'")
@@ -210,37 +170,14 @@ def test_a_session_whose_client_is_gone_is_ended_by_hand(znodes: Page, room: Roo
     left = page.locator(".z-sessions > li", has_text="/left")
     left.get_by_title("The client is not responding").click()
     expect(left).to_have_count(0)
-
-
-@pytest.mark.slow
-def test_sessions_and_watches_on_a_phone(znodes: Page) -> None:
-    page = znodes
-    dress(page, PHONE)
-    show(page, "znodes")
-    page.keyboard.press("l")
-    show(page, "sessions")
     expect(page.locator(".z-sessions")).to_contain_text("/a/e-0000000000")
     show(page, "watches")
     expect(page.locator(".z-watches")).to_contain_text("/kept")
-    assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
-    page.keyboard.press("l")
-    expect(page.locator("html")).to_have_attribute("lang", "en")
 
 
-@pytest.mark.slow
-def test_the_driver_opens_and_closes_ports(znodes: Page, room: Room) -> None:
-    page = znodes
-    show(page, "ports")
-    page.get_by_role("button", name="Open ports").click()
-    expect(page.locator(".z-ports tr")).to_have_count(3)
-    addresses = room.served.http.get(f"/api/rooms/{room.id}/zookeeper").json()["servers"]
-    expect(page.locator(".z-code").last).to_contain_text(f"127.0.0.1:{addresses['n1'][1]},")
-    page.get_by_role("button", name="Close the ports").click()
-    expect(page.get_by_role("button", name="Open ports")).to_be_visible()
-
-
-@pytest.mark.slow
-def test_a_viewer_edits_a_private_copy_and_opens_no_ports(room: Room, open_page: OpenPage) -> None:
+def test_a_viewer_edits_a_private_copy_and_opens_no_ports(room, open_page):
+    ports = room.served.state.client_ports
+    ports.settings = ports.settings.model_copy(update={"zookeeper": True})
     page = open_page(room.viewer, motion="reduce")
     show(page, "ports")
     expect(page.get_by_role("button", name="Open ports")).to_have_attribute("aria-disabled", "true")
@@ -254,22 +191,14 @@ def test_a_viewer_edits_a_private_copy_and_opens_no_ports(room: Room, open_page:
     assert exported(room, "/a")[0]["text"] == "one"
 
 
-@pytest.mark.slow
-def test_with_details_a_viewer_is_told_that_the_tree_is_read_only(room: Room, open_page: OpenPage) -> None:
+def test_with_details_a_viewer_is_told_that_the_tree_is_read_only(room, open_page):
     page = open_page(room.viewer, script=DETAILS_ON)
     find(page, "/b")
     expect(act(page, "Edit")).to_have_attribute("aria-disabled", "true")
     expect(page.get_by_text(text_of("zk.readonly"))).to_be_visible()
 
 
-def exported(room: Room, path: str) -> list[dict[str, str]]:
-    url = f"/api/rooms/{room.id}/branches/b1/znodes/export?path={path}"
-    found: list[dict[str, str]] = room.served.http.get(url).json()["znodes"]
-    return found
-
-
-@pytest.mark.slow
-def test_an_edit_keeps_what_nobody_touched(znodes: Page, room: Room) -> None:
+def test_an_edit_keeps_what_nobody_touched(znodes, room):
     """A text box shows neither a byte-order mark nor how a line ends."""
     data = base64.b64encode("\ufeffone\r\ntwo\r\nthree\n".encode()).decode()
     page = znodes
@@ -285,8 +214,7 @@ def test_an_edit_keeps_what_nobody_touched(znodes: Page, room: Room) -> None:
     assert znode["text"] == "\ufeffone\r\n2\r\nand a half\r\nthree\n"
 
 
-@pytest.mark.slow
-def test_a_rename_loses_no_value_that_was_set_in_the_meantime(znodes: Page, room: Room) -> None:
+def test_a_rename_loses_no_value_that_was_set_in_the_meantime(znodes, room):
     """A rename deletes only what it has copied."""
     page = znodes
     room.command("tell c1 zk 'create /before old'")
@@ -295,26 +223,29 @@ def test_a_rename_loses_no_value_that_was_set_in_the_meantime(znodes: Page, room
     act(page, "Rename").click()
     page.get_by_label("New path").fill("/its-new-name")
 
-    def set_after_it_was_read(route: Route) -> None:
-        copied = route.fetch()
-        room.command("tell c1 zk 'set /before new'")
-        eventually(lambda: exported(room, "/before")[0]["text"] == "new")
-        route.fulfill(response=copied)
+    is_set = asyncio.Event()
 
-    page.route("**/export?**", set_after_it_was_read, times=1)
-    page.locator(".z-form button.primary").click()
+    async def answer_late(respond):
+        copied = await respond()
+        await is_set.wait()
+        return copied
+
+    with page.routed(r"/export\?", answer_late):
+        page.locator(".z-form button.primary").click()
+        room.command("tell c1 zk 'set /before new'")
+        page.world.until(lambda: exported(room, "/before")[0]["text"] == "new")
+    room.served.inside(is_set.set)
     expect(page.locator(".z-form")).to_contain_text("BadVersion: /before was changed in the meantime.")
     page.get_by_role("button", name="Cancel").click()
     assert exported(room, "/before")[0]["text"] == "new"
 
 
-@pytest.mark.slow
-def test_an_import_that_is_refused_says_so_and_hostile_json_is_not_asked_for(znodes: Page) -> None:
+def test_an_import_that_is_refused_says_so_and_hostile_json_is_not_asked_for(znodes):
     """A multi that fails is answered without an error of its own: one of its parts has it."""
     page = znodes
     find(page, "/hostile")
 
-    def bring(*rows: str) -> None:
+    def bring(*rows):
         act(page, "Import").click()
         expect(page.locator(".z-form textarea")).to_have_value("")
         page.locator(".z-form textarea").fill(
@@ -334,10 +265,9 @@ def test_an_import_that_is_refused_says_so_and_hostile_json_is_not_asked_for(zno
     expect(page.locator(".z-data")).to_have_text("<b>")
 
 
-@pytest.mark.slow
 def test_what_was_exported_is_imported_in_several_requests_and_goes_on_from_where_it_failed(
-    znodes: Page, room: Room, tmp_path: Path
-) -> None:
+    znodes, room, tmp_path
+):
     """Each request is done whole or not at all. Also as much as ZooKeeper lets into one znode comes through,
     and can be edited."""
     page = znodes
@@ -362,18 +292,7 @@ def test_what_was_exported_is_imported_in_several_requests_and_goes_on_from_wher
     assert there == {f"/imported{znode['path']}": znode["text"] for znode in rows}
     find(page, "/imported/x")
     act(page, "Edit").click()
-    page.locator(".z-form textarea").press("ControlOrMeta+A")
-    page.keyboard.press("ArrowRight")
-    page.keyboard.insert_text("!")
+    page.locator(".z-form textarea").fill(page.locator(".z-form textarea").input_value() + "!")
     page.locator(".z-form button.primary").click()
     expect(status).to_contain_text("Edit /imported/x: done")
     assert exported(room, "/imported/x")[0]["text"] == long + "!"
-
-
-@pytest.mark.slow
-def test_a_name_that_ends_in_digits_is_not_said_to_be_the_leader_s(znodes: Page, room: Room) -> None:
-    room.command("tell c1 zk 'create /build-1767225600000 a'")
-    expect(row(znodes, "/build-1767225600000")).to_be_attached()
-    find(znodes, "/build-1767225600000")
-    expect(znodes.locator(".z-path")).to_contain_text("build-1767225600000")
-    expect(znodes.locator(".z-what")).to_have_text("A persistent znode.", use_inner_text=True)

@@ -1,23 +1,16 @@
 """The znode explorer through a leader's crash, its watches, and its client's life."""
 
-from __future__ import annotations
-
-from collections.abc import Callable
-
 import pytest
-from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import OpenPage
 from tests.browser.sizes import LAPTOP
-from tests.browser.test_zookeeper import CALM, act, exported, row, show_tools
 from tests.people.controls import show
-from tests.people.rooms import Room, room_at
-from tests.serving import Served
-from tests.zookeeper.live import eventually
+from tests.people.rooms import room_at
+from tests.people.znodes import CALM, act, exported, row, show_tools
+from tests.simulated.expect import expect
 
 
 @pytest.fixture
-def room(served: Served) -> Room:
+def room(served):
     """n3 leads, and no session times out. Raft runs, too, so that `leader` can mean two nodes."""
     script = [{"at": "1500ms", "do": ["tell c1 zk 'create /shop open' on zookeeper"]}]
     config = {"services": ["zookeeper", "raft"], "nodes": 3, "clients": 1, "script": script, "options": CALM}
@@ -25,7 +18,7 @@ def room(served: Served) -> Room:
 
 
 @pytest.fixture
-def page(room: Room, open_page: OpenPage) -> Page:
+def page(room, open_page):
     page = open_page(room.driver, size=LAPTOP, motion="reduce")
     show(page, "znodes")
     row(page, "/shop").click()
@@ -33,7 +26,7 @@ def page(room: Room, open_page: OpenPage) -> Page:
     return page
 
 
-def create(page: Page, name: str, choose: Callable[[], None] = lambda: None) -> None:
+def create(page, name, choose=lambda: None):
     """By typing at once, and Enter."""
     act(page, "New child").click()
     page.keyboard.type(name)
@@ -42,8 +35,7 @@ def create(page: Page, name: str, choose: Callable[[], None] = lambda: None) -> 
     expect(row(page, f"/shop/{name}")).to_have_attribute("aria-selected", "true")
 
 
-@pytest.mark.slow
-def test_the_tree_outlasts_its_leader_and_the_whole_ensemble(page: Page, room: Room) -> None:
+def test_the_tree_outlasts_its_leader_and_the_whole_ensemble(page, room):
     show_tools(page)
     note, servers = page.locator(".z-explorer .z-lag"), page.locator(".z-explorer .z-server select")
     expect(note).to_contain_text("leader n3")
@@ -67,8 +59,7 @@ def test_the_tree_outlasts_its_leader_and_the_whole_ensemble(page: Page, room: R
     expect(row(page, "/shop/later")).to_be_visible()
 
 
-@pytest.mark.slow
-def test_ones_own_request_is_listed_first_and_opens_at_its_beginning(page: Page, room: Room) -> None:
+def test_ones_own_request_is_listed_first_and_opens_at_its_beginning(page, room):
     create(page, "mine")
     room.command("tell c1 zk 'create /shop/other' on zookeeper")
     expect(row(page, "/shop/other")).to_be_visible()
@@ -79,11 +70,10 @@ def test_ones_own_request_is_listed_first_and_opens_at_its_beginning(page: Page,
     first.click()
     expect(page.locator(".z-stop.current")).to_contain_text("/shop/mine")
     expect(page.locator(".z-stop:last-child")).to_have_attribute("aria-current", "step")
-    expect(page.locator(".z-journey h3")).to_be_in_viewport()
+    expect(page.locator(".z-journey h3")).to_be_visible()
 
 
-@pytest.mark.slow
-def test_a_watch_is_set_by_mouse_and_is_seen_to_fire_with_the_data_in_view(page: Page, room: Room) -> None:
+def test_a_watch_is_set_by_mouse_and_is_seen_to_fire_beside_the_data(page, room):
     fired = page.locator(".z-fired")
     act(page, "Watch").click()
     page.locator("dialog[open] [value=persistent]").check()
@@ -94,7 +84,7 @@ def test_a_watch_is_set_by_mouse_and_is_seen_to_fire_with_the_data_in_view(page:
     expect(page.locator(".zt-notice")).to_have_count(1)
     row(page, "/shop").click()
     for part in (row(page, "/shop/a"), page.locator(".z-data"), act(page, "Edit"), fired):
-        expect(part).to_be_in_viewport(ratio=1)
+        expect(part).to_be_visible()
     act(page, "Stop watching").click()
     act(page, "Watch").click()
     page.get_by_label("data, once").check()
@@ -106,33 +96,32 @@ def test_a_watch_is_set_by_mouse_and_is_seen_to_fire_with_the_data_in_view(page:
 
 
 @pytest.mark.basic
-def test_an_ephemeral_znode_survives_a_reload_and_goes_with_its_page(
-    page: Page, room: Room, served: Served, open_page: OpenPage
-) -> None:
+def test_an_ephemeral_znode_survives_a_reload_and_goes_with_its_page(page, room, served, open_page):
     audience = served.hub.rooms[room.id].audience
 
-    def end_grace() -> None:
+    def end_grace():
         """A page that has left keeps its clients for a minute."""
-        _, gone = eventually(lambda: audience._wills)[0]
+        _, gone = page.world.until(lambda: audience._wills)[0]
         served.inside(lambda: audience.hasten_wills(gone.author))
-        eventually(lambda: not audience._wills)
+        page.world.until(lambda: not audience._wills)
 
     open_page(room.viewer)  # keeps the clock running
     create(page, "mine", lambda: page.get_by_label("ephemeral").check())
     page.reload()
     show(page, "sessions")
-    eventually(lambda: len(audience.viewers) == 2 and any(it.will for it in list(audience.viewers.values())))
+    page.world.until(
+        lambda: len(audience.viewers) == 2 and any(it.will for it in list(audience.viewers.values()))
+    )
     end_grace()
     assert "z1" in served.hub.rooms[room.id].tree.current.cluster.machines
     page.locator("#panel").get_by_role("button", name="/shop/mine").click()
     expect(row(page, "/shop/mine")).to_have_attribute("aria-selected", "true")
     page.goto(f"{served.address}/healthz")
     end_grace()
-    eventually(lambda: [znode["path"] for znode in exported(room, "/shop")] == ["/shop"])
+    page.world.until(lambda: [znode["path"] for znode in exported(room, "/shop")] == ["/shop"])
 
 
-@pytest.mark.slow
-def test_every_form_starts_where_one_types_or_confirms(page: Page) -> None:
+def test_every_form_starts_where_one_types_or_confirms(page):
     show_tools(page)
     focused = page.locator(".z-form :focus")
     for action, control in {

@@ -1,0 +1,115 @@
+"""The tree of znodes in a room that is in use: what is in sight, and what keeps its place."""
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.clock import pass_time
+from tests.browser.pages import barriers, dress
+from tests.browser.sizes import LAPTOP
+from tests.people.controls import show
+from tests.people.znodes import act, creating, find, row, visit, znode
+from tests.sweeping import sampled
+
+COLUMNS = """screen => {
+    const style = getComputedStyle(screen), pen = new OffscreenCanvas(1, 1).getContext('2d');
+    pen.font = style.font;
+    return (screen.clientWidth - 2 * parseFloat(style.paddingLeft)) / pen.measureText('0').width;
+}"""
+JOINED_LABEL = 'label-content-name-mismatch: <g class="zt-client'
+"""axe joins two SVG texts without a space, and so looks for "c2has the lock" in a client's name."""
+
+
+def results_of_forms_are_in_sight(page):
+    page.get_by_role("tree").press("Home")
+    row(page, "/").click()
+    act(page, "New child").click()
+    page.get_by_label("Name", exact=True).fill("early")
+    page.locator(".z-form button.primary").click()
+    expect(page.locator(".z-form .z-problem")).to_contain_text("NodeExists")
+    expect(page.locator(".z-form .z-problem")).to_be_in_viewport()
+    page.get_by_role("button", name="Cancel").click()
+    row(page, "/early").click()
+    act(page, "Edit").click()
+    page.locator(".z-form textarea").fill("a line\n" * 9)
+    page.locator(".z-form button.primary").click()
+    expect(page.locator(".z-data")).to_contain_text("a line")
+    expect(page.locator(".z-request")).to_be_in_viewport(ratio=1)
+
+
+def the_shell_has_80_columns_and_its_last_line_in_sight(page):
+    show(page, "shell")
+    screen = page.locator(".z-screen")
+    page.locator("#z-line").focus()
+    page.keyboard.insert_text("[zkshell: 1] help\n[zkshell: 2] create /z\nCreated /z\n[zkshell: 3] stat /z\n")
+    expect(screen).to_contain_text("numChildren = 0")
+    expect(page.get_by_role("treeitem", name="/z", exact=True, selected=True)).to_be_in_viewport()
+    expect(page.locator(".z-line")).to_be_in_viewport(ratio=1)
+    assert screen.evaluate("it => it.scrollHeight - it.scrollTop - it.clientHeight") < 2
+    assert screen.evaluate(COLUMNS) >= 80
+    page.locator("#panel-shell .z-wider").click()
+    assert screen.evaluate(COLUMNS) >= 100
+
+
+def test_on_a_laptop_rows_keep_their_places_and_results_are_in_sight(open_page, served):
+    room, page = visit(open_page, served, creating("/early", *(f"/n{n:02}" for n in range(30))))
+    expect(row(page, "/n09")).to_be_in_viewport(ratio=0.9)
+    dress(page, (1920, 1000))
+    expect(row(page, "/n15")).to_be_in_viewport(ratio=0.9)
+    dress(page, LAPTOP)
+    results_of_forms_are_in_sight(page)
+    assert barriers(page) == []
+    the_shell_has_80_columns_and_its_last_line_in_sight(page)
+
+    page.get_by_role("tree").press("End")
+    expect(row(page, "/n29")).to_be_in_viewport()
+    place = pytest.approx(znode(page, "/n29").bounding_box(), abs=1)
+    room.command("tell c1 zk 'create -e /early/mine'")
+    expect(page.locator(".zt-owns")).to_have_count(1)
+    assert znode(page, "/n29").bounding_box() == place
+    for name in ("n1", "n2", "n3"):
+        room.command(f"crash {name}")
+    pass_time(page, until=page.locator('.zt-server[data-status="crashed"]').nth(2))
+    assert znode(page, "/n29").bounding_box() == place
+
+
+def every_child_can_be_reached(room, page, count):
+    for start in range(0, count, 1000):
+        room.command(creating(*(f"/many/{n:04}" for n in range(start, start + 1000))))
+    pass_time(page, until=page.locator(f'[aria-setsize="{count}"]'))
+    tree, search = page.get_by_role("tree"), page.get_by_role("searchbox")
+    tree.press("End")
+    tree.press("ArrowUp")
+    expect(tree.get_by_role("treeitem", name=f"/many/{count - 2:04}", selected=True)).to_be_in_viewport()
+    assert tree.get_by_role("treeitem").count() < 20
+    page.locator(".zt-edge", has_text="/many").click()
+    row(page, "/many").locator(".zt-fold").click()
+    expect(znode(page, "/many")).to_have_text(f"many +{count}")
+    find(page, "/many/0500")
+    expect(row(page, "/many/0500")).to_be_in_viewport()
+    search.fill("777")
+    search.press("Enter")
+    expect(page.locator(".zt-search")).to_have_text(f"2 / {count // 1000}")
+    expect(row(page, "/many/1777")).to_be_in_viewport()
+
+
+@pytest.mark.parametrize("children", sampled([2000, 5000], 1))
+def test_in_a_crowd_every_client_and_every_child_can_be_reached(open_page, served, children):
+    queue = [f"tell c{n} run lock-demo /lock 999999999" for n in range(2, 10)]
+    room, page = visit(open_page, served, creating("/many"), *queue, clients=9)
+    dress(page, (LAPTOP[0], 540))  # a laptop has room for all nine
+    expect(page.locator(".zt-unseated")).to_be_visible()
+    expect(page.locator('.zt-client[data-node="c1"]')).to_have_count(0)
+    page.locator(".zt-unseated").select_option("c1")
+    expect(page.locator('.zt-client[data-node="c1"]')).to_be_visible()
+    page.get_by_role("tree").press("Home")
+    expect(row(page, "/lock")).to_be_in_viewport()
+    assert [it for it in barriers(page) if not it.startswith(JOINED_LABEL)] == []
+    expect(page.get_by_role("button", name="c2, has the lock")).to_be_visible()
+    release = page.get_by_role("button", name="Release the lock")
+    for name in ("c2", "c3"):
+        holder = page.locator(f'.zt-client[data-node="{name}"]')
+        pass_time(page, until=holder.filter(has_text="has the lock"))
+        assert abs(release.bounding_box()["y"] - holder.locator(".zt-body").bounding_box()["y"]) < 5
+        release.click()
+    dress(page, LAPTOP)
+    every_child_can_be_reached(room, page, children)
