@@ -1,6 +1,6 @@
 /** What pages need of an element, and happy-dom lacks. Nothing is laid out: whatever is rendered is as large as the window. */
 
-import {Element, HTMLCanvasElement, HTMLDialogElement, HTMLElement, OffscreenCanvas, SVGElement} from 'happy-dom';
+import {Element, HTMLCanvasElement, HTMLDialogElement, HTMLElement, HTMLSelectElement, OffscreenCanvas, PropertySymbol, SVGElement} from 'happy-dom';
 import {tabStops} from './input.js';
 import {topLayer} from './selectors.js';
 import {forgetStyles, isRendered, isVisible} from './styles.js';
@@ -80,6 +80,12 @@ for (const {prototype} of [HTMLElement, SVGElement]) {
     },
   });
 }
+
+/** Of several selected options, the last one stays so. happy-dom would take their count for its place. */
+const updateSelectedness = HTMLSelectElement.prototype[PropertySymbol.updateSelectedness];
+HTMLSelectElement.prototype[PropertySymbol.updateSelectedness] = function (option) {
+  updateSelectedness.call(this, option ?? [...this.querySelectorAll('option')].findLast(it => it.selected));
+};
 
 const {close} = HTMLDialogElement.prototype;
 const openers = new WeakMap();

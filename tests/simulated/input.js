@@ -129,9 +129,10 @@ function slide(range, steps) {
 function leaveToBrowser(el, how) {
   const {key} = how;
   if (key === 'Tab') moveFocus(el, how.shiftKey);
-  else if (key === 'Escape') modal() && fire(modal(), Event, 'cancel', {bubbles: false}) && modal().close();
+  else if (key === 'Escape') modal() && fire(modal(), Event, 'cancel', {bubbles: false}) && modal()?.close();
   else if (matcher(FIELDS)(el)) keyInField(el, how);
   else if (el.type === 'range' && key in SLIDES) slide(el, SLIDES[key]);
+  else if (key === 'Enter' && /radio|checkbox/.test(el.type)) submit(el);
   else if (key === 'Enter' && matcher(BUTTONS)(el)) el.click();
 }
 
