@@ -9,7 +9,6 @@ from tests.people.desk import (
     button,
     main_button,
     press,
-    reveal_unanswered,
     text,
 )
 from tests.people.held import (
@@ -85,13 +84,6 @@ def test_a_scenario_goes_on_to_its_end_and_then_to_the_next_part(lead):
     expect(lead.locator(".node.leads:not(.crashed)")).to_have_attribute("data-node", "n2")
     button(lead, "class.plan.next").click()
     expect(lead.get_by_role("heading", name="The end").first).to_be_visible()
-
-
-@pytest.mark.parametrize("name", ["own-lesson"])
-def test_an_uploaded_lesson_goes_on_from_its_question(lead):
-    expect(lead.locator(".k-question")).to_have_text("Who will lead?")
-    reveal_unanswered(lead)
-    expect(lead.locator(".k-caption:visible")).to_contain_text("sends RequestVote")
 
 
 @pytest.mark.parametrize(
