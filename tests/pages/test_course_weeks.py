@@ -70,7 +70,7 @@ def test_from_the_front_page_to_a_term_its_class_and_its_copy(open_page):
 
 
 def test_marks_come_from_elsewhere_and_go_to_a_platform(open_page, served):
-    term = Course(served, "consensus")
+    term = Course(served, "distributed-systems")
     term.post("/roster", 200, text="2026001 Ada Lovelace\n2026002 Alan Turing", save=True)
     page = term.lead(open_page, "marks")
     press(page, "Add marks from elsewhere")
