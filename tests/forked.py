@@ -51,6 +51,7 @@ def _serve(environment: dict[str, str], output: Connection) -> None:
     os.environ.clear()
     os.environ.update(environment)
     os.dup2(output.fileno(), 1)
+    sys.stdout = os.fdopen(1, "w", encoding="utf-8", closefd=False)  # the old one takes it for a file
     sys.exit(main(["serve"]))
 
 

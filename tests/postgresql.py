@@ -120,3 +120,10 @@ def _run(program: str, *words: str) -> None:
         stdin=subprocess.DEVNULL,
         stdout=subprocess.DEVNULL,
     )
+
+
+def an_empty(database: str, request) -> str:
+    """Return where a new database of that kind is: "sqlite" or "postgresql"."""
+    if database == "postgresql":
+        return request.getfixturevalue("postgresql").new_database()
+    return str(request.getfixturevalue("tmp_path") / "q.db")

@@ -37,13 +37,13 @@ def test_rooms_have_names_and_tokens_of_their_own() -> None:
 
 
 def test_the_pump_lets_time_go_by_where_somebody_watches() -> None:
-    with serving(live=False, ticks_per_second=50) as served:
+    with serving(live=False) as served:
         hub = served.hub
         watched, other = (hub.rooms[served.inside(lambda: open_room(hub))] for _ in range(2))
         person = served.inside(lambda: join(watched))
-        served.advance(0.5)
-        assert 9_000 <= watched.tree.current.timeline.time <= 10_500, "10 ms take half a second at 1/50"
-        assert 2 <= len(person.of("events")) <= 27
+        served.advance(1)
+        assert 18_000 <= watched.tree.current.timeline.time <= 21_000, "a second at 1/50"
+        assert 17 <= len(person.of("events")) <= 22, "20 batches a second"
         assert (other.tree.current.timeline.time, hub.healthy) == (0, True)
     assert not hub.healthy
 

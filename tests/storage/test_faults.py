@@ -99,16 +99,8 @@ class Fault:
         return run
 
 
-def _open_without_syncing(database: Sqlite) -> sqlite3.Connection:
-    """The power never fails here."""
-    opened = connect(database._path)
-    opened.execute("PRAGMA synchronous = OFF")
-    return opened
-
-
 @pytest.fixture(autouse=True)
 def _without_waiting(monkeypatch: pytest.MonkeyPatch, computing_here: None) -> None:
-    monkeypatch.setattr(Sqlite, "_open_file", _open_without_syncing)
     monkeypatch.setattr(Sqlite, "again", 0.02)
     monkeypatch.setattr(Postgresql, "again", 0.02)
     monkeypatch.setattr(Postgresql, "wait_seconds", 0.1)
@@ -138,7 +130,7 @@ def migrated(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return file
 
 
-def an_empty(database: str, request: pytest.FixtureRequest) -> str:
+def emptied(database: str, request: pytest.FixtureRequest) -> str:
     fixture = request.getfixturevalue
     if database == "postgresql":
         fixture("postgresql").execute(fixture("remote"), EMPTY)
@@ -193,7 +185,7 @@ CASES = sorted({*SAMPLE, *EVERY_STATEMENT})
 def test_what_was_acknowledged_is_there_whichever_statement_fails(
     database: str, kind: str, at: int, request: pytest.FixtureRequest, caplog: pytest.LogCaptureFixture
 ) -> None:
-    where = an_empty(database, request)
+    where = emptied(database, request)
     life = live_with(Fault(kind, at), where, heals=at % 4 == 3)
     check_after_restart(life, where)
     if kind == "unknown for that statement":
@@ -206,7 +198,7 @@ def test_what_was_acknowledged_is_there_whichever_statement_fails(
 def test_without_a_fault_all_is_acknowledged_and_the_sweep_reaches_the_last_statement(
     database: str, request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory
 ) -> None:
-    where, never = an_empty(database, request), Fault("passing", 0)
+    where, never = emptied(database, request), Fault("passing", 0)
     life = live_with(never, where, heals=False)
     assert not life.unacknowledged
     assert 0 < never.count <= STATEMENTS

@@ -13,6 +13,7 @@ from app.keep_running import LastingTask
 from app.rendering.file_versions import files_in, name_of, static_version
 from protocols.registry import PROTOCOLS
 from tests.serving import Served, serving
+from tests.simulated import server as simulated
 from tests.sweeping import for_each
 
 PAGES = [
@@ -197,8 +198,10 @@ def test_not_alive_when_what_drives_it_stays_dead(
 
 
 def test_not_ready_while_nobody_writes() -> None:
-    with serving() as served:
+    with simulated.serving() as served:
+        served.advance(1)
         served.inside(served.database._writer.cancel)
+        served.advance(0.1)
         answer = served.http.get("/readyz")
         assert (answer.status_code, answer.json()["status"]) == (503, "waiting")
         assert answer.json()["storage"]

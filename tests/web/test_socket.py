@@ -57,6 +57,7 @@ def test_welcome_holds_everything_to_begin_with(served: Served) -> None:
 
 
 def test_time_goes_by_and_batches_come_without_gaps(served: Served) -> None:
+    """tests/rooms/test_hub.py checks their pace."""
     with served.enter(served.make()["id"]) as member:
         expected = member.hear("welcome")["view"]["seq"] + 1
         now = 0
@@ -68,7 +69,6 @@ def test_time_goes_by_and_batches_come_without_gaps(served: Served) -> None:
                 assert event[0] == expected
                 assert len(event) == 9
                 expected += 1
-    assert 10_000 < now < 25_000, "15 batches at 20 a second, at 1/50"
 
 
 def test_a_commanded_crash_comes_back_as_events_for_all(served: Served) -> None:

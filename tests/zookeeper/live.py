@@ -16,6 +16,7 @@ from kazoo.retry import KazooRetry
 from app.rooms.branch import Branch
 from app.rooms.room import Room
 from app.sim.timeline import Timeline
+from app.zookeeper.gateway import State
 from protocols.zookeeper import jute
 from protocols.zookeeper import operations as ops
 from protocols.zookeeper.errors import Code, ZooKeeperError
@@ -57,6 +58,10 @@ class Live:
     def run_until(self, true: Callable[[], Any], branch: str = "b1") -> Any:
         """Advance a branch in small steps until `true` returns something, and return that."""
         return eventually(lambda: true() or self.served.inside(partial(run_on, self.room, branch)))
+
+    def all_serve(self) -> bool:
+        (gateway,) = self.room.clock.external
+        return self.served.inside(lambda: set(map(gateway.state, gateway.servers)) == {State.SERVING})
 
     def machines(self) -> list[str]:
         names = self.served.inside(lambda: list(self.timeline.sim.cluster.machines))

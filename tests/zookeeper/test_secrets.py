@@ -250,6 +250,7 @@ def test_a_room_stored_without_sealing_opens_whole_and_sealed(
         if is_forgotten:
             earlier.setattr(timeline, "KEEP_COMMANDS", 3)
             earlier.setattr(persistence, "EVENTS", 300)
+            earlier.setattr(persistence, "SHARE", float("inf"))
         with live(**settings) as room:
             zk = room.client(auth_data=LOGIN)
             zk.create("/s", DATA, acl=HERS)
@@ -264,6 +265,7 @@ def test_a_room_stored_without_sealing_opens_whole_and_sealed(
             zk = room.client(auth_data=LOGIN)
             assert (zk.get("/s")[0], zk.get_acls("/s")[0]) == (DATA, HERS)
             room.do("crash n1", "restart n1")
+            room.run_until(room.all_serve)
             zk.retry(zk.set, "/s", DATA)
             room.client("n1")
             assert not any(room.timeline.sim.cluster.broken.values())

@@ -6,8 +6,8 @@ import pytest
 
 from app.teach.courses.seats import LEAD_AWAY_MS
 from app.teach.courses.students import Match, Student, matches_among
+from tests.postgresql import an_empty
 from tests.serving import serving, wait_until
-from tests.storage.test_faults import an_empty
 from tests.teach.classes.held import Browser
 from tests.teach.courses.term import LAB, PLAN, Pupil, Term, get, in_days
 
