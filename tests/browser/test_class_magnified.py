@@ -10,6 +10,7 @@ from tests.people.desk import (
     caption,
     choose_answer,
     go_on,
+    next_part,
     press,
     read_to_the_end,
     reveal,
@@ -120,7 +121,7 @@ def test_the_window_returns_to_the_class_after_keys_a_hand_and_exploring(open_pa
         ada.keyboard.press(key)
         ada.wait_for_function("() => scrollY > 100")
     button(ada, "class.hand.down").press("Shift")
-    button(lead, "class.plan.next").click()
+    next_part(held)
     expect_sentence(ada, "nothing bad ever happens")
     pass_time(ada, until=ada.locator(".k-panel h3").first)
     panel, stage = (ada.locator(it).bounding_box() for it in (".k-panel", "#stage"))
@@ -158,16 +159,16 @@ def test_each_part_comes_into_the_window_and_nothing_covers_the_focus(open_page,
     expect(ada.locator(".k-state.out")).to_have_count(0)
     comes_into_window(ada.locator(".k-verdict"))
 
-    press(lead, "class.plan.next")
+    next_part(held)
     comes_into_window(ada.get_by_role("heading", name="Raft", exact=True))
-    press(lead, "class.plan.next")
+    next_part(held)
     pass_time(ada, until=ada.locator(".pq-submit"))
     for field in (".pq-picture", ".pq-form"):
         ada.locator(f"{field} [aria-pressed]").first.press("Enter")
     press(ada, "class.practice.send")
     comes_into_window(ada.locator(".k-own"))
     check_reflow(ada)
-    press(lead, "class.plan.next")
+    next_part(held)
     comes_into_window(ada.locator("#k-challenge"))
     check_reflow(ada)
     unfold(lead, ".k-roster")

@@ -7,7 +7,7 @@ from app.teach.classes.events import LEAD, Ask
 from app.teach.classes.wording import Wording
 from tests.browser.pages import barriers, dress
 from tests.browser.sizes import PHONE, SMALL_PHONE, viewport
-from tests.people.desk import answer_practice, button, go_on, press, reveal
+from tests.people.desk import answer_practice, button, go_on, next_part, press, reveal
 from tests.people.held import begun, crash, on_plan
 from tests.people.lectures import LAPTOP_MAGNIFIED, QUESTION, steps
 from tests.people.rooms import Room
@@ -94,7 +94,7 @@ def test_a_small_phone_shows_all_choices_a_challenge_and_a_mistake(open_page, se
     expect(ada.locator(".k-asked h2")).to_be_in_viewport()
     expect(ada.locator(".k-way").nth(2)).to_be_in_viewport(ratio=1)
 
-    button(lead, "class.plan.next").click()
+    next_part(held)
     button(ada, "class.challenge.start").click()
     expect(ada.locator("body.exploring")).to_be_attached()
     for size in ((844, 390), PHONE, SMALL_PHONE):
@@ -104,10 +104,10 @@ def test_a_small_phone_shows_all_choices_a_challenge_and_a_mistake(open_page, se
     press(ada, "class.return")
 
     ada.set_viewport_size({"width": 360, "height": 560})
-    button(lead, "class.plan.next").click()
+    next_part(held)
     expect(button(ada, "class.practice.send")).to_be_in_viewport(ratio=0.9)
     ada.set_viewport_size(viewport(PHONE))
-    button(lead, "class.plan.next").click()
+    next_part(held)
     expect(ada.locator('[data-field="now"]').first).to_be_attached()
     answer_practice(held, ada, "longer-log")
     ada.reload()

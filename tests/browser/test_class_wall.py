@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 from app.teach.classes.events import LEAD, Ask, End
 from tests.browser.pages import barriers
 from tests.browser.sizes import LAPTOP, PROJECTOR, WIDE, viewport
-from tests.people.desk import button, go_to_screen
+from tests.people.desk import button, go_to_screen, next_part
 from tests.people.held import crash, on_plan
 from tests.people.lectures import BY_A_BUTTON, TWO_LEADERS, experiment, slide, steps
 from tests.people.spoken import MAGNIFIED, scrolls_sideways
@@ -34,10 +34,6 @@ def expect_readable(wall):
     assert wall.evaluate(SMALLEST_TYPE) >= 36
 
 
-def next_part(lead):
-    button(lead, "class.plan.next").last.click()
-
-
 def test_the_back_row_reads_slides_and_polls_on_a_wall_that_stays_awake(open_page, served):
     agenda = slide("# Agenda\n" + "- a point\n" * 14)
     held = on_plan(open_page, served, agenda, steps("raft-election", "timers"), TWO_LEADERS)
@@ -46,7 +42,7 @@ def test_the_back_row_reads_slides_and_polls_on_a_wall_that_stays_awake(open_pag
     button(wall, "class.full-screen").click()
     held.begin()
     expect(wall.locator(".k-board li").last).to_be_in_viewport(ratio=1)
-    next_part(lead)
+    next_part(held)
     expect(wall.locator(".k-options li")).to_have_count(3)
     assert wall.evaluate("[Boolean(document.fullscreenElement), locks]") == [True, 1]
     wall.evaluate("document.exitFullscreen()")
@@ -57,7 +53,7 @@ def test_the_back_row_reads_slides_and_polls_on_a_wall_that_stays_awake(open_pag
     expect(wall.locator("[data-timer]").first).to_be_visible()
     expect_readable(wall)
 
-    next_part(lead)
+    next_part(held)
     expect(wall.locator(".k-question")).to_contain_text("basic Raft")
     expect_readable(wall)
     button(lead, "class.step.reveal").or_(button(lead, "class.step.votes")).click()
@@ -92,9 +88,9 @@ def test_a_lessons_pictures_have_room_on_wall_and_desk(open_page, served):
     expect(wall.locator('.cell[data-look="solid"]')).to_be_visible()
     sizes = "all => all.map(it => parseFloat(getComputedStyle(it).fontSize))"
     assert min(wall.locator(".stage-svg .cell text:visible").evaluate_all(sizes)) >= 24
-    next_part(lead)
+    next_part(held)
     expect(wall.locator('.zt-znode[data-path="/app"]')).to_be_in_viewport(ratio=1)
-    next_part(lead)
+    next_part(held)
     for page in (lead, wall):
         expect(page.locator(".k-panel .m-chart").first).to_be_in_viewport()
 
@@ -103,7 +99,7 @@ def test_a_lessons_pictures_have_room_on_wall_and_desk(open_page, served):
         page.set_viewport_size(viewport(size))
         expect(page.locator(".plan .plan-label")).to_be_in_viewport(ratio=1)
     lead.set_viewport_size(viewport(WIDE))
-    next_part(lead)
+    next_part(held)
     expect(lead.locator(".node .spare").first).to_be_attached()
     crash(lead, "n1")
     expect(wall.locator(".k-detour")).to_be_visible()
@@ -111,7 +107,7 @@ def test_a_lessons_pictures_have_room_on_wall_and_desk(open_page, served):
     expect(wall.locator('[data-node="n1"] .body')).to_have_css("stroke-dasharray", "none")
 
     button(lead, "class.detour.lesson").first.click()
-    next_part(lead)
+    next_part(held)
     expect(lead.locator(".stage-name:visible")).to_have_count(2)
     stage, column = lead.locator(".stage-area").bounding_box(), lead.locator("#class").bounding_box()
     assert stage["height"] > 500

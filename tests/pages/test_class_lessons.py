@@ -7,6 +7,7 @@ from tests.people.desk import (
     button,
     caption,
     main_button,
+    next_part,
     press,
     read_to_the_end,
     reveal,
@@ -278,15 +279,15 @@ def test_a_lessons_picture_shows_its_conclusion_only_after_the_reveal(open_page,
     held = on_plan(open_page, served, *asked.values())
     lead, wall, ada = held.lead, held.projector(), held.phone("Ada")
     wall.set_viewport_size({"width": 1920, "height": 1080})
+    held.begin()
     for number, check in enumerate(asked):
-        button(lead, "class.plan.next" if number else "class.begin").last.click()
+        if number:
+            next_part(held)
         expect(ada.locator(".k-way").first).to_be_visible()
         check(lead, wall, ada)
 
 
-def test_every_screen_shows_the_panel_that_a_step_speaks_of_but_not_its_rules(
-    open_page, served
-):
+def test_every_screen_shows_the_panel_that_a_step_speaks_of_but_not_its_rules(open_page, served):
     panels = {
         ".m-chart": steps("2pc-blocks", "every"),
         "canvas": steps("clocks", "message"),
@@ -300,7 +301,7 @@ def test_every_screen_shows_the_panel_that_a_step_speaks_of_but_not_its_rules(
     expect(banner).to_contain_text(text("stage.rule.many"), use_inner_text=False)
     expect(ada.locator(".banner")).to_be_hidden()
     for shown in panels:
-        button(lead, "class.plan.next").last.click()
+        next_part(held)
         for page in pages:
             expect(page.locator(f".k-panel {shown}").first).to_be_visible()
             expect(page.get_by_text("Click an event")).to_be_hidden()
@@ -308,7 +309,7 @@ def test_every_screen_shows_the_panel_that_a_step_speaks_of_but_not_its_rules(
     expect(ada.locator(".k-panel")).to_be_hidden()
     ada.close()
 
-    button(lead, "class.plan.next").last.click()
+    next_part(held)
     expect(wall.locator(".k-caption")).to_have_text(held.screen.words["en"])
     wall.locator(".zt").evaluate("it => void (globalThis.tree = it)")
     for _ in range(2):

@@ -15,7 +15,7 @@ from tests.people.held import (
 from tests.people.lectures import (
     expect_focus_in,
 )
-from tests.people.levels import press_move
+from tests.people.levels import play_moves
 from tests.people.spoken import LISTENING, wait_to_hear
 from tests.simulated.expect import expect
 
@@ -73,7 +73,7 @@ def test_a_level_of_a_plan_is_judged_and_proved_on_a_phone(open_page, served):
     button(phone, "class.practice.prove").click()
     for made, move in enumerate(served.http.get("/api/levels/write-later").json()["solution"]):
         expect(phone.locator(".lv-count")).to_contain_text(f"{made} of")
-        press_move(phone, move)
+        play_moves(phone, [move])
     expect(lead.locator(".k-proved").first).to_contain_text("1 student has proved it")
 
 

@@ -107,6 +107,17 @@ def begin(held: Held) -> None:
     held.together(held.lead)
 
 
+def next_part(held: Held) -> None:
+    """Go to the plan's next part. If that is a lesson, also pass its title."""
+    part = held.screen.part
+    press(held.lead, "class.plan.next")
+    held.until(lambda: held.screen.part != part)
+    if held.screen.kind == "title":
+        expect(held.lead.locator(".k-caption")).to_have_text(held.screen.title["en"])
+        held.lead.keyboard.press("PageDown")
+        held.until(lambda: held.screen.kind != "title")
+
+
 def begin_with_details(held: Held) -> None:
     """Only with *Details* does the desk have practice, the class's settings and the time line."""
     held.begin()

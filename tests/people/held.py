@@ -22,7 +22,7 @@ from app.teach.classes.screen import Screen
 from app.teach.classes.session import Session
 from tests.browser.sizes import PHONE, PROJECTOR
 from tests.people.rooms import Room
-from tests.serving import PATIENCE, Served
+from tests.serving import PATIENCE, Served, wait_until
 from tests.simulated.expect import expect
 from tests.simulated.page import Page as SimulatedPage
 
@@ -84,6 +84,13 @@ class Held:
     def say(self, by: str, *events: Any) -> None:
         """Tell the class of these events, without a page."""
         self.served.inside(lambda: [self.session.say(by, it) for it in events])
+
+    def until(self, is_true: Callable[[], Any]) -> None:
+        """Wait for something on the server."""
+        if isinstance(self.lead, SimulatedPage):
+            self.lead.world.until(is_true)
+        else:
+            wait_until(is_true)
 
     def begin(self) -> None:
         self.lead.get_by_role("button", name="Begin", exact=True).click()
