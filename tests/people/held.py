@@ -36,9 +36,6 @@ TIME = f"`${{({PLAYHEAD}.shown.time / 1e6).toFixed(3)}} s`"
 """Which moment a page shows; a student's has no clock."""
 PAUSED = '[data-action="time.toggle"][data-icon="play"]'
 CRASHED = re.compile("crashed")
-JOIN = """body => fetch('/api/join', {
-  method: 'POST', headers: {'content-type': 'application/json'}, body: JSON.stringify(body),
-}).then(it => it.ok)"""
 
 
 class Held:
@@ -60,7 +57,11 @@ class Held:
     def phone(self, name: str, **options: Any) -> Page:
         """A student's, who has joined already."""
         page = self.open_page("/healthz", PHONE, ready=False, **options)
-        assert page.evaluate(JOIN, {"id": self.id, "name": name})
+        seat = {"id": self.id, "name": name}
+        if isinstance(page, SimulatedPage):
+            page.request("POST", "/api/join", json=seat).raise_for_status()
+        else:
+            assert page.request.post(f"{self.served.address}/api/join", data=seat).ok
         page.goto(f"{self.served.address}/class/{self.id}")
         page.locator(".k-bar-bottom").wait_for()
         return page
