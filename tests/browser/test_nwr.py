@@ -73,6 +73,13 @@ def test_a_drag_finds_a_stale_read_and_a_larger_r_leaves_none(open_page, served)
     expect(page.locator(".row-overlap")).to_have_count(1)
     assert barriers(page) == []
 
+    x, y = middle(page, ".row-late >> nth=2")
+    page.mouse.click(x, y + 22)
+    expect(page.get_by_role("button", name="Go on")).to_be_visible()
+    page.mouse.click(x, y + 22)
+    page.get_by_role("button", name="Go on").click()
+    expect(page.locator(".row-server .row-value")).to_have_text(["0", "0", "42", "42", "42"])
+
 
 def controls_and_answer_are_on_the_first_screen(page):
     page.evaluate("scrollTo(0, 0)")

@@ -20,13 +20,27 @@ def point_at_an_event(page):
     return ""
 
 
-def test_the_diagram_follows_the_pointer_and_no_panel_has_barriers(served, open_page):
+def test_no_panel_has_barriers_and_the_diagram_follows_the_pointer(served, open_page):
     """All are looked at together. The code is that of a short protocol: a long one has only more lines."""
     room = room_at(served, 260, services=["raft", "ricart-agrawala"], nodes=3)
     page = open_layers(open_page(room.driver, motion="reduce", script=DETAILS_ON))
-    canvas = page.locator(".p-spacetime canvas")
-    canvas.wait_for()
+    for tab in TABS:
+        show(page, tab)
+    expect(page.locator(".p-code-whole .py-line.ran").first).to_be_in_viewport()
+    tabs = page.locator("button.lens-tab:not(.pairing)")
+    tabs.nth(1).click()
+    expect(page.locator(".p-code-whole")).to_contain_text("Ricart")
+    page.evaluate(TOGETHER, TABS)
+    expect(page.locator(".panel [role=tabpanel]:visible")).to_have_count(len(TABS))
+    for theme in ("light", "dark"):
+        page.evaluate("theme => document.documentElement.dataset.theme = theme", theme)
+        settled(page)
+        assert barriers(page, context=".panel, .spacetime", only_contrast=theme != "light") == [], theme
+
+    page.keyboard.press("p")  # closes the panel, which would be drawn again for each move
+    tabs.first.click()
     drawn(page)
+    canvas = page.locator(".p-spacetime canvas")
     time, dot, _ = point_at_an_event(page).partition(" · ")
     assert dot
     page.mouse.down()
@@ -35,15 +49,3 @@ def test_the_diagram_follows_the_pointer_and_no_panel_has_barriers(served, open_
     page.mouse.wheel(0, -400)
     for key in "+-[]0":
         canvas.press(key)
-
-    for tab in TABS:
-        show(page, tab)
-    expect(page.locator(".p-code-whole .py-line.ran").first).to_be_in_viewport()
-    page.locator("button.lens-tab:not(.pairing)").nth(1).click()
-    expect(page.locator(".p-code-whole")).to_contain_text("Ricart")
-    page.evaluate(TOGETHER, TABS)
-    expect(page.locator(".panel [role=tabpanel]:visible")).to_have_count(len(TABS))
-    for theme in ("light", "dark"):
-        page.evaluate("theme => document.documentElement.dataset.theme = theme", theme)
-        settled(page)
-        assert barriers(page, context=".panel, .spacetime", only_contrast=theme != "light") == [], theme

@@ -34,7 +34,6 @@ CHINESE = re.compile("[\u4e00-\u9fff]")
 KEYS = re.compile(r"\b(?:home|pages|compare|museum|mutant|law|protocol)\.[a-z0-9][\w.-]*|\{\w+\}")
 """How a text looks that is not there."""
 ODD_PARTS = """() => {
-  document.body.replaceChildren();
   for (const [tag, height, corner] of [['button', 33, 5], ['p', 29, 15], ['p', 99, 7]]) {
     const part = document.body.appendChild(document.createElement(tag));
     part.textContent = 'Go on';
@@ -73,7 +72,7 @@ def test_a_page_is_whole_in_both_languages(open_page, path):
         form, points = (page.locator(it).bounding_box() for it in ("#o-form", ".o-dots.answered"))
         assert form["x"] + form["width"] < points["x"], "the sliders stand beside the chart"
     page.evaluate(ODD_PARTS)
-    assert [it[:2] for it in departures(page)] == [("button", 33), ("chip", 29), ("card", 7)]
+    assert [it[:2] for it in departures(page)[-3:]] == [("button", 33), ("chip", 29), ("card", 7)]
 
 
 def fits_and_has_no_space_after_a_chinese_stop(page):

@@ -75,7 +75,7 @@ def test_on_a_laptop_rows_keep_their_places_and_results_are_in_sight(open_page, 
 def every_child_can_be_reached(room, page, count):
     for start in range(0, count, 1000):
         room.command(creating(*(f"/many/{n:04}" for n in range(start, start + 1000))))
-    pass_time(page, until=page.locator(f'[aria-setsize="{count}"]'))
+    expect(page.locator(f'[aria-setsize="{count}"]').first).to_be_attached()
     tree, search = page.get_by_role("tree"), page.get_by_role("searchbox")
     tree.press("End")
     tree.press("ArrowUp")
@@ -108,7 +108,7 @@ def test_in_a_crowd_every_client_and_every_child_can_be_reached(open_page, serve
     release = page.get_by_role("button", name="Release the lock")
     for name in ("c2", "c3"):
         holder = page.locator(f'.zt-client[data-node="{name}"]')
-        pass_time(page, until=holder.filter(has_text="has the lock"))
+        expect(holder).to_contain_text("has the lock")
         assert abs(release.bounding_box()["y"] - holder.locator(".zt-body").bounding_box()["y"]) < 5
         release.click()
     dress(page, LAPTOP)

@@ -39,7 +39,7 @@ def test_who_takes_over_is_at_the_moment_that_was_watched(open_page, what):
 
 
 def test_a_frame_concludes_nothing_beside_its_question(open_page):
-    page = open_page("/embed/?lesson=raft-replication&from=answer&to=answer&paused=1", (720, 450))
+    page = open_page("/embed/?lesson=raft-replication&from=answer&to=answer&paused=1", (720, 600))
     expect(page.locator('.cell[data-look="solid"]')).to_be_visible()
     expect(page.locator(".label-verdict, .label-majority")).to_have_count(0)
     page.keyboard.press("ArrowRight")  # the same moment, with the step's caption

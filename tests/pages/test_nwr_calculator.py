@@ -73,7 +73,7 @@ def test_a_crashed_replica_is_an_outcome_not_an_error(known):
     page.keyboard.press("Enter")
     expect(page.locator(".q-node.down")).to_have_count(1)
     expect(page.locator("#q-first .q-verdict")).not_to_contain_text("fail")
-    expect(page.locator(".q-node.new"), "the crash has taken a copy").to_have_count(1)
+    expect(page.locator(".q-node.new")).to_have_count(1)  # the crash has taken a copy
     page.locator("[data-node='2']").click()
     expect(page.locator("#q-first .q-verdict")).to_contain_text("all requests fail")
     expect(page.locator("#q-fresh")).to_contain_text("Too few replicas are up")

@@ -5,7 +5,7 @@ import re
 from tests.browser.sizes import LAPTOP
 from tests.people.controls import from_menu, large_button, skip_to_result
 from tests.people.hands import STEP_PACE, Hands
-from tests.people.held import on_lesson, on_room
+from tests.people.held import CONTEXT, on_lesson, on_room
 from tests.people.rooms import Room
 from tests.people.stages import playground, write_on_playground
 from tests.simulated.expect import expect
@@ -14,6 +14,9 @@ READER, FORMULA = ".row-client.r", ".row-formula"
 
 
 REPAIR = "[data-action='invitation.quorum.repair-replicas']"
+READ_UNTIL = f"""words => document.querySelector('.caption-words').textContent.includes(words)
+  || void (document.querySelector('.forward-button.awaited, .is-asking')
+    && {CONTEXT}.actions.run('story.go'))"""
 
 
 def test_the_keyboard_reads_and_a_reload_keeps_the_picture(open_page, served):
@@ -48,13 +51,14 @@ def test_a_link_that_cannot_be_says_so_and_changes_nothing(open_page, served):
     expect(page.locator(FORMULA)).to_contain_text("2 + 2 > 3")
 
 
-def test_a_late_copy_is_released_by_touches_and_undo_takes_moves_back(open_page, served):
+def test_a_late_copy_is_released_and_undo_takes_moves_back(open_page, served):
     page = playground(open_page, served, size=LAPTOP)
     values, undo = page.locator(".row-server .row-value"), page.get_by_role("button", name="Undo")
     write_on_playground(page)
-    page.locator(".message-target").last.click(force=True)
+    hands = Hands(page)
+    hands.stop()
     expect(page.get_by_role("button", name="Go on")).to_be_visible()
-    page.locator(".message-target").last.click(force=True)
+    hands.touch(hands.message("n5"))
     page.get_by_role("button", name="Go on").click()
     expect(values).to_have_text(["42", "42", "0", "0", "42"])
     page.get_by_role("button", name="Lower N").click()
@@ -93,10 +97,7 @@ def test_a_visitor_raises_n_and_repairs_and_undo_reload_and_a_link_agree(open_pa
     link = field.input_value().removeprefix(served.address)
     other = open_page(link, size=LAPTOP, ready=False, script=STEP_PACE, motion="reduce")
     expect(other.locator(".what-if h2")).to_contain_text("N = 4")
-    reader = Hands(other)
-    while "copies 42 to" not in reader.caption.inner_text():
-        other.locator(".forward-button.awaited, .is-asking").first.wait_for()
-        reader.read_on()
+    other.wait_for_function(READ_UNTIL, "copies 42 to")
     expect(other.locator(".row-server .row-value")).to_have_text(["42"] * 4)
 
 

@@ -14,6 +14,8 @@ from tests.people.sharing import NO_PICTURES, STOP, TEXTS, WHOLE_RUN, frame_addr
 from tests.people.znodes import TREE, forgetful_room, znode
 from tests.simulated.expect import expect
 
+pytestmark = pytest.mark.settings(live_seed=7)  # n3 leads Raft
+
 QUESTION = "What if “store x=8” reaches only n2, and n3 crashes, and n4 times out first?"
 
 

@@ -133,7 +133,7 @@ def test_the_shell_runs_the_commands_of_a_pasted_transcript(open_page, served):
     page.locator('[data-opens="shell"]').click()
     page.locator("#z-line").focus()
     page.keyboard.insert_text("[zkshell: 1] create /a\nCreated /a\n[zkshell: 2] create -s /a/b\nCreated")
-    expect(page.get_by_role("treeitem", name="/a/b0000000000", selected=True)).to_be_visible()
+    expect(row(page, "/a/b0000000000")).to_have_attribute("aria-selected", "true")
     expect(page.locator(".z-typed")).to_have_count(2)
 
 
