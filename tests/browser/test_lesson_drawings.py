@@ -44,8 +44,11 @@ def test_a_challenge_shows_its_solution_in_a_frame_and_takes_a_drag_for_a_move(o
         page.get_by_role("button", name="Another hint").press("Enter")
     assert barriers(page) == []
     page.get_by_role("button", name="Show the solution").press("Enter")
-    expect(page.frame_locator(".la-solution iframe").locator(".links line.bar")).to_have_count(1)
-    page.keyboard.press("Escape")
+    solution = page.frame_locator(".la-solution iframe")
+    solution.locator(".node").first.wait_for()
+    solution.get_by_role("slider").press("End")
+    expect(solution.locator(".links .bar, .cut-link").first).to_be_attached()
+    page.locator(".la-solution header button").click()
 
     at_rest(page, "document.querySelector('.node[data-node=n3]').getBoundingClientRect()")
     right, left = (page.locator(f'.node[data-node="{it}"] .body').bounding_box() for it in ("n3", "n4"))
