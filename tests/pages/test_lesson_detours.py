@@ -45,8 +45,8 @@ def test_no_screen_gives_anything_away_before_a_prediction(open_page, served):
     expect(wall.locator(".trail-marks")).to_be_visible()
 
 
-def test_a_press_right_after_a_click_keeps_the_crash_and_the_quiet_desk_ends_the_class(open_page, served):
-    held, lead, wall = at_first_sentence(open_page, served)
+def test_a_press_right_after_a_click_keeps_the_crash(open_page, served):
+    held, lead, _ = at_first_sentence(open_page, served)
     lead.evaluate(DELAY_COMMANDS)
     lead.locator('[data-node="n3"]').click()
     expect(lead.locator(".k-next .primary")).to_have_text(text_of("story.next"))
@@ -54,12 +54,9 @@ def test_a_press_right_after_a_click_keeps_the_crash_and_the_quiet_desk_ends_the
     lead.evaluate("release()")
     expect(lead.locator(".k-question")).to_be_visible()  # the press has waited for its turn
     assert held.session.state.detour
-    for key in ("class.end", "class.yes"):
-        lead.get_by_role("button", name=text_of(key), exact=True).click()
-    expect(wall.locator(".k-over")).to_be_visible()
 
 
-def test_the_lesson_goes_on_with_the_sentence_that_was_left(open_page, served):
+def test_the_lesson_goes_on_with_the_sentence_that_was_left_until_the_desk_ends_the_class(open_page, served):
     """The next sentence is about the same instant."""
     held = on_lesson(open_page, served, "raft-election", "votes")
     lead, wall = held.lead, held.projector_beside_lead()
@@ -82,6 +79,9 @@ def test_the_lesson_goes_on_with_the_sentence_that_was_left(open_page, served):
         assert page.evaluate("seen") == [left]
     lead.keyboard.press("PageDown")
     expect(wall.locator(".k-caption")).to_contain_text("saves its vote")
+    for key in ("class.end", "class.yes"):
+        lead.get_by_role("button", name=text_of(key), exact=True).click()
+    expect(wall.locator(".k-over")).to_be_visible()
 
 
 def test_on_the_wall_each_client_stands_on_its_own_side_of_the_cut(open_page, served):
