@@ -87,6 +87,8 @@ HTMLSelectElement.prototype[PropertySymbol.updateSelectedness] = function (optio
   updateSelectedness.call(this, option ?? [...this.querySelectorAll('option')].findLast(it => it.selected));
 };
 
+define(HTMLInputElement.prototype, {webkitdirectory: false});
+
 const {close} = HTMLDialogElement.prototype;
 const openers = new WeakMap();
 define(HTMLDialogElement.prototype, {

@@ -129,6 +129,7 @@ export const isUnseen = remembered(
 /** The page's `getComputedStyle`. Every other property is empty. */
 export function computedStyle(el, pseudoElement) {
   const get = name => {
+    if (name === '--stage-type') return '16px'; // a level places its messages by it
     if (pseudoElement || !(name in INITIAL)) return '';
     return name === 'visibility' ? visibilityOf(el) : specified(el, name);
   };

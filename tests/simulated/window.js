@@ -234,6 +234,18 @@ const observerOf = entryOf =>
   };
 
 const STAND_INS = {
+  FileReader: class {
+    async readAsText(file) {
+      const bytes = await file.bytes();
+      const marked = {255: 'utf-16le', 254: 'utf-16be'}[bytes[0]];
+      this.result = new TextDecoder(marked ?? 'utf-8').decode(bytes);
+      this.onload();
+    }
+    async readAsDataURL(file) {
+      this.result = `data:${file.type};base64,${(await file.bytes()).toBase64()}`;
+      this.onload();
+    }
+  },
   CompressionStream: streamOf({'deflate-raw': deflateRawSync, deflate: deflateSync, gzip: gzipSync}),
   DecompressionStream: streamOf({'deflate-raw': inflateRawSync, deflate: inflateSync, gzip: gunzipSync}),
   ResizeObserver: observerOf(el => ({contentRect: el.getBoundingClientRect()})),
