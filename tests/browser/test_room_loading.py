@@ -1,10 +1,14 @@
 """Pages whose files come late or not at all, that lie below a proxy's path, or that Back has restored."""
 
+import json
 import re
+import zlib
+from base64 import urlsafe_b64decode
 
 import pytest
 from playwright.sync_api import expect
 
+from tests.people.controls import from_menu, skip_to_result
 from tests.people.held import CONTEXT
 from tests.people.room_visits import (
     enter,
@@ -100,9 +104,28 @@ def go_offline_before_the_texts_and_come_back(page, address):
     expect(page.locator("#language")).to_be_enabled()
 
 
-def test_below_a_path_a_visitor_comes_to_a_room_once_the_server_can_be_reached(browser):
+def save_a_run_that_is_too_long_for_a_link(page, served, address):
+    """The file's first picture is drawn in a frame, which only a real browser has."""
+    line = served.hub.rooms["live"].tree.current.timeline
+    while line.head < 8_000:
+        served.inside(lambda: line.advance(line.time + 1_000_000))
+    page.goto(f"{address}/live")
+    page.locator(".ready .invitation[data-action$=crash-leader]").click()
+    skip_to_result(page)
+    expect(page.locator(".node.leads:not(.crashed)")).to_have_count(1)
+    from_menu(page, "Share")
+    expect(page.get_by_text("too long for a link")).to_be_visible()
+    with page.expect_download() as saving:
+        page.get_by_role("button", name="Download the file").click()
+    file = saving.value.path().read_text(encoding="utf-8")
+    packed = file.partition('id="tape">')[2].partition("<")[0]
+    tape = json.loads(zlib.decompress(urlsafe_b64decode(packed + "=="), -15))
+    assert tape["title"]["en"] == "What if n3 crashes?"
+
+
+def test_below_a_path_a_visitor_comes_to_a_room_and_saves_a_long_run(browser):
     with (
-        serving(prefix=PREFIX, live=False) as served,
+        serving(prefix=PREFIX, max_replay_events=8_000, live_loopback_drives=False) as served,
         proxied(served.address, strips=True) as (address, proxy),
         browser.new_page(locale="en") as page,
     ):
@@ -118,6 +141,7 @@ def test_below_a_path_a_visitor_comes_to_a_room_once_the_server_can_be_reached(b
         links = page.eval_on_selector_all("a[href]", "all => all.map(a => new URL(a.href).pathname)")
         assert all(link.startswith(PREFIX + "/") for link in links), links
         assert not failed
+        save_a_run_that_is_too_long_for_a_link(page, served, address)
         assert not proxy.strays
 
 

@@ -26,11 +26,12 @@ def test_the_shell_skips_to_its_answer(open_page):
     page.locator(".l-leave").click()
     page.wait_for_selector("body.ready .la-back")
     page.get_by_role("button", name=text_of("stage.tab.shell"), exact=True).click()
-    page.locator(".z-line input").fill("create -e /e 1")
-    page.keyboard.press("Enter")
-    expect(page.locator(".z-screen")).to_contain_text("Created /e")
+    for path in ("/first", "/second"):  # the first one also runs through the lesson's own requests
+        page.locator(".z-line input").fill(f"create -e {path} 1")
+        page.keyboard.press("Enter")
+        expect(page.locator(".z-screen")).to_contain_text(f"Created {path}")
     assert '"answer": true' in json.dumps(page.link.messages)
-    expect(page.locator(".caption-words:visible")).to_contain_text("/e")
+    expect(page.locator(".caption-words:visible")).to_contain_text("/second")
 
 
 def test_before_play_the_steps_commands_have_been_given(open_page):

@@ -4,7 +4,7 @@ import pytest
 
 from tests.browser.sizes import PHONE
 from tests.people.controls import choose_tab, show, skip_to_result, text_of
-from tests.people.room_visits import open_room, zookeeper
+from tests.people.room_visits import CALM, open_room, zookeeper
 from tests.people.rooms import room_at
 from tests.people.spoken import LISTENING, wait_to_hear
 from tests.simulated.expect import expect
@@ -32,7 +32,8 @@ def test_the_explorer_closes_with_its_protocol(open_page, served, other):
 
 
 def test_a_znode_may_begin_with_a_slash_and_its_skipped_story_can_be_followed(open_page, served):
-    page = open_room(open_page, zookeeper(served), "?open=sheet")
+    room = room_at(served, 2500, playing=True, services=["zookeeper"], nodes=3, options=CALM)
+    page = open_room(open_page, room, "?open=sheet")
     create(page, "/shop")
     skip_to_result(page)
     expect(page.locator('.zt-item[data-path="/shop"]')).to_be_visible()
