@@ -4,6 +4,7 @@ from playwright.sync_api import expect
 
 from app.sim.errors import Refused
 from tests.browser.clock import pass_time, stop_clock
+from tests.browser.pages import Running
 from tests.people.controls import (
     skip_to_result,
     text_of,
@@ -110,6 +111,8 @@ def begin_a_room_if_the_device_can(page, served):
 
 def test_copies_and_clusters_run_on_this_device_and_lead_back(browser, monkeypatch):
     """One browser does it all, because it keeps Python as it has started, which saves seconds."""
+    Running.patience_ms *= 3  # for Python's start
+    expect.set_options(timeout=Running.patience_ms)
     with (
         serving(max_copies=0, live_loopback_drives=False) as served,
         browser.new_page(locale="en-GB") as page,
