@@ -20,7 +20,7 @@ from tests.people.practising import (
     leave_seconds,
     listening,
 )
-from tests.people.spoken import MAGNIFIED, scrolls_sideways, unseen_stops
+from tests.people.spoken import MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
 from tests.simulated.expect import expect
 from tests.sweeping import sampled
 
@@ -112,6 +112,25 @@ def test_every_kind_fits_400_percent_and_has_distinct_names(open_page, served, k
         expect(page.frame_locator(".pq-player iframe").locator(".node").first).to_be_attached()
 
 
+def lose_and_undo(page):
+    """The loss is spoken, and undo restores the order of the messages."""
+    page.locator("[data-verdict=unsafe]").press("Enter")
+    page.locator(".lv-deliver").first.wait_for()
+    order = "[...document.querySelectorAll('.lv-deliver[data-move]')].map(el => el.dataset.move)"
+    moves = page.evaluate(order)
+    for move in moves:
+        page.locator(f'[data-move="{move}"]').press("Enter")
+        expect(page.locator(".lv-table")).to_have_attribute("aria-busy", "false")
+    wait_to_hear(page, "The change hasn’t come into play")
+    assert "Not solved." in spoken(page)[-1]
+    page.locator("#language").press("u")
+    expect(page.locator(".lv-count")).to_contain_text("2 of")
+    for _ in moves:
+        page.locator("#undo").press("Enter")
+    wait_to_hear(page, "Undone. 0 of")
+    assert page.evaluate(order) == moves
+
+
 @in_each_theme
 def test_the_exam_and_a_level_are_done_with_keys_at_400_percent(open_page, served, theme):
     page = listening(open_page, "/exam?topics=paxos", MAGNIFIED)
@@ -138,6 +157,9 @@ def test_the_exam_and_a_level_are_done_with_keys_at_400_percent(open_page, serve
         expect(page.locator(".lv-table")).to_have_attribute("aria-busy", "false")
         page.locator(f'[data-offer="{move}"]').press("Enter")
     expect(page.locator(".won .lv-outcome")).to_be_in_viewport()
+    dress(page, LAPTOP)
+    visit(page, served, "/practice/rules/tired-of-waiting", "[data-verdict]")
+    lose_and_undo(page)
 
 
 @in_each_theme
@@ -153,7 +175,7 @@ def test_a_cut_is_dragged_and_a_finding_stays_in_sight_under_tall_lanes(open_pag
     expect(page.locator(".pq-verdict.right")).to_be_visible()
 
     dress(page, PHONE)
-    visit(page, served, "/practice/clocks?seed=1532&generator=2&play=receipt-free", ".pq-run .pd")
+    visit(page, served, "/practice/clocks?seed=1532&generator=2&play=receipt-free", ".pq-run .pd.down")
     page.locator(".pq-run input").press("End")
     page.locator(".pq-run").evaluate("it => it.scrollIntoView()")
     expect(page.locator(".pq-finding")).to_be_in_viewport(ratio=1)

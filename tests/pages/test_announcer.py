@@ -4,6 +4,7 @@ import pytest
 
 from tests.people.spoken import LISTENING, spoken, wait_to_hear
 from tests.simulated.expect import expect
+from tests.sweeping import sampled
 
 ADD = "markup => document.querySelector('main').insertAdjacentHTML('beforeend', markup)"
 
@@ -44,7 +45,7 @@ def test_announcements_that_follow_each_other_come_from_different_live_regions(o
     expect(page.locator("[aria-live=polite]:has(p)")).to_have_count(2)
 
 
-@pytest.mark.parametrize("path", ["/cap", "/practice/rules/three-and-two"])
+@pytest.mark.parametrize("path", sampled(["/practice/rules/three-and-two", "/cap"], 1))
 def test_every_figure_has_its_table_and_answers_the_key(open_page, path):
     page = opened(open_page, path)
     page.wait_for_selector(".board-text td", state="attached")

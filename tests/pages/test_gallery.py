@@ -35,7 +35,7 @@ def test_the_slider_reckons_for_another_n(open_page):
     page = open_page("/compare#costs", ready=False)
     row = page.locator("tr", has=page.locator('a[href="#raft"]'))
     expect(row).to_contain_text("2(n − 1) = 8")
-    slider = page.get_by_label("Number of machines")
+    slider = page.get_by_role("slider", name="Number of machines")
     slider.focus()
     for _ in range(2):
         page.keyboard.press("ArrowRight")

@@ -156,7 +156,7 @@ def test_a_plan_for_an_exam_has_its_topics_and_its_session_goes_on_after_a_break
     page.get_by_label("Date of the exam").fill("2020-01-01")
     expect(page.locator("#planner .pr-error")).to_contain_text("Choose a date")
     page.get_by_label("Date of the exam").fill(page.get_by_label("Date of the exam").get_attribute("value"))
-    expect(page.locator("#planner").get_by_role("checkbox", checked=False)).to_have_count(0)
+    expect(page.locator("#planner").locator("[type=checkbox]:not(:checked)")).to_have_count(0)
     for topic in ("Raft", "2PC, 3PC", "ZAB", "ZooKeeper", "Quorum", "Time and order", "Kafka"):
         page.get_by_label(topic, exact=True).uncheck()
     page.get_by_label("10", exact=True).check()

@@ -52,7 +52,9 @@ def test_a_question_is_a_table_and_its_verdict_and_run_are_spoken(open_page, ser
     assert verdict.startswith("Not right.")
     assert mistake["name"]["en"] in verdict
     assert "due for review today" not in verdict
-    page.get_by_role("button", name=f"See this rule fail : {mistake['name']['en']}").press("Enter")
+    page.get_by_role("button", name=re.compile(f"See this rule fail ?: {mistake['name']['en']}")).press(
+        "Enter"
+    )
     page.locator(".pq-run input").press("End")
     page.get_by_role("button", name="Previous step").press("Enter")
     page.get_by_role("button", name="Next step").press("Enter")
@@ -84,7 +86,7 @@ def test_times_are_typed_and_only_then_events_show_their_past(open_page):
     page = listening(open_page, f"/practice/clocks?seed={exercise.seed}&generator=2", PHONE)
     page.get_by_label(first.label.en).fill(exercise.key.response[first.name][0].strip("()").replace(",", " "))
     receipt = like("practice.diagram.receives", message="m1")
-    expect(page.locator(".pd.down")).to_contain_text(receipt, use_inner_text=False)
+    expect(page.locator(".pd")).to_contain_text(receipt, use_inner_text=False)
     expect(page.locator(".pd button")).to_have_count(0)
     page.keyboard.press("Enter")
     expect(page.get_by_label(last.label.en)).to_be_focused()
@@ -121,24 +123,6 @@ def test_a_level_is_won_from_the_list_of_moves(open_page):
     wait_to_hear(page, "Solved in 5 moves")
     assert "Broken: " in spoken(page)[-1]
     expect(page.locator(".won .lv-outcome b")).to_have_text("✓ Solved.")
-
-
-def test_a_loss_is_spoken_and_undo_restores_the_order_of_the_messages(open_page):
-    page = listening(open_page, "/practice/rules/tired-of-waiting")
-    page.locator("[data-verdict=unsafe]").press("Enter")
-    order = "[...document.querySelectorAll('.lv-deliver[data-move]')].map(el => el.dataset.move)"
-    moves = page.evaluate(order)
-    for move in moves:
-        page.locator(f'[data-move="{move}"]').press("Enter")
-        expect(page.locator(".lv-table")).to_have_attribute("aria-busy", "false")
-    wait_to_hear(page, "The change hasn’t come into play")
-    assert "Not solved." in spoken(page)[-1]
-    page.locator("#language").press("u")
-    expect(page.locator(".lv-count")).to_contain_text("2 of")
-    for _ in moves:
-        page.locator("#undo").press("Enter")
-    wait_to_hear(page, "Undone. 0 of")
-    assert page.evaluate(order) == moves
 
 
 CAPTION_WHEN_SPOKEN = """() => new MutationObserver(() => {

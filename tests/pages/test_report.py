@@ -77,8 +77,10 @@ def test_a_story_is_reported_without_its_room(open_page, served):
 
 def test_a_round_is_reported_at_its_sentence(open_page, served):
     moves = served.http.get("/api/lessons/shop-split/steps/twice/play").json()["round"]["solution"]
-    no_seat = """const real = fetch;
-        window.fetch = async (url, init) => /SECRET.home/.test(url) ? Response.json({}) : real(url, init)"""
+    no_seat = """{
+      const real = fetch;
+      window.fetch = async (url, init) => /SECRET.home/.test(url) ? Response.json({}) : real(url, init);
+    }"""
     address = f"/lessons/shop-split?moves={','.join(moves)}&class=SECRET"
     page = open_page(address, PHONE, ready=False, script=no_seat)
     page.wait_for_selector(".sp-card")

@@ -11,6 +11,11 @@ from tests.simulated.expect import expect
 RESULTS = "[data-state=ready] .se-result"
 
 
+def withhold(page, pattern="/search/.*json"):
+    """These parts of the index never come."""
+    page.link.routes[pattern] = lambda _: asyncio.Event().wait()
+
+
 def test_a_key_opens_the_search_and_a_result_opens_its_step(open_page):
     page = open_page("/lessons/saga")
     page.locator(".defined").first.wait_for()
@@ -25,15 +30,41 @@ def test_a_key_opens_the_search_and_a_result_opens_its_step(open_page):
     expect(page.locator("#card")).to_contain_text("at the same moment")
 
 
-def test_an_address_holds_a_query_and_text_stays_text(open_page):
+def test_an_address_holds_a_query_and_what_is_found_is_marked_and_leads_to_its_entry(open_page):
+    """The queries share a page, because its index takes seconds to build."""
     page = open_page("/search?q=半数机制", PHONE, ready=False)
+    field = page.locator("#search-field")
     expect(page.locator(RESULTS).first).to_contain_text("More than half")
     page.locator("#language").click()
     expect(page.locator(RESULTS).first).to_contain_text("超过一半的投票服务器")
-    page.locator("#search-field").fill("<img src=x> pizza recipe")
+    field.fill("<img src=x> pizza recipe")
     expect(page.locator(".se-status")).to_contain_text("没有找到与“<img src=x> pizza recipe”")
     expect(page.locator(".se-offers a.chip").first).to_be_visible()
     expect(page).to_have_url(re.compile("q=.*pizza"))
+    page.locator("#language").click()
+
+    field.fill("the longer log wins")
+    titles = page.locator(f"{RESULTS} b", has_text=re.compile("The longer log wins$"))
+    expect(titles).to_have_count(2)
+    warnings = {it.partition(":")[0] for it in titles.all_inner_texts()}
+    assert warnings == {"Known bug", "What if this were the rule"}
+
+    field.fill("Kafka dropped ZooKeeper in 2.8")
+    wrong = page.locator(RESULTS, has_text="Wrong claim: Kafka dropped ZooKeeper in 2.8")
+    address = wrong.get_attribute("href")
+
+    field.fill("why does nobody use three phase commit in production")
+    answer = page.locator(f"{RESULTS}[href*='#question-']").first
+    text = answer.locator(".se-text").inner_text()
+    answer.click()  # it plays in place, and offers its entry
+    page.locator(".se-source:visible").click()
+    expect(page.locator(".gl-term details[open] > p").first).to_have_text(text)
+    expect(page.locator(".gl-term details[open] > .run-frame")).to_be_visible()
+
+    page.goto(address)
+    claim = page.locator("#claim-kafka-dropped-zookeeper:target")
+    expect(claim.locator("h3")).to_contain_text("Wrong claim:")
+    expect(claim.locator(".gl-sources a").last).to_have_attribute("href", sources()["kafka-4"].url)
 
 
 def test_a_sentence_of_a_scenario_opens_at_its_moment_where_a_panel_defines_its_terms(open_page):
@@ -44,6 +75,7 @@ def test_a_sentence_of_a_scenario_opens_at_its_moment_where_a_panel_defines_its_
     page.locator("#panel .defined", has_text="votedFor").click()
     expect(page.locator(".gl-definition")).to_contain_text("could vote twice")
     page.keyboard.press("Escape")
+    withhold(page)
     page.keyboard.press("Control+k")
     expect(page.locator("#search-field")).to_be_focused()
 
@@ -66,41 +98,14 @@ def test_the_glossary_is_filtered_by_any_name(open_page):
     expect(page.locator(".gl-term:visible h3")).to_have_text(["deposed leader 旧领导者"])
     page.locator("#filter").fill("pizza")
     expect(page.locator("#none a")).to_have_attribute("href", "/search?q=pizza")
+    withhold(page)
     page.keyboard.press("Enter")
     expect(page.locator("#search-field")).to_have_value("pizza")
 
 
-def test_a_question_finds_its_answer_which_opens_unfolded_beside_its_term(open_page):
-    page = open_page("/search?q=why does nobody use three phase commit in production", PHONE, ready=False)
-    answer = page.locator(f"{RESULTS}[href*='#question-']").first
-    text = answer.locator(".se-text").inner_text()
-    answer.click()  # it plays in place, and offers its entry
-    page.locator(".se-source:visible").click()
-    expect(page.locator(".gl-term details[open] > p").first).to_have_text(text)
-    expect(page.locator(".gl-term details[open] > .run-frame")).to_be_visible()
-
-
-def test_a_wrong_claim_is_marked_in_the_search_and_leads_to_its_sources(open_page):
-    page = open_page("/search?q=Kafka dropped ZooKeeper in 2.8", ready=False)
-    page.get_by_text("Wrong claim: Kafka dropped ZooKeeper in 2.8").click()
-    claim = page.locator("#claim-kafka-dropped-zookeeper:target")
-    expect(claim.locator("h3")).to_contain_text("Wrong claim:")
-    expect(claim.locator(".gl-sources a").last).to_have_attribute("href", sources()["kafka-4"].url)
-
-
-def test_a_wrong_rule_is_never_shown_without_its_warning(open_page):
-    page = open_page("/search?q=the longer log wins", ready=False)
-    titles = page.locator(f"{RESULTS} b", has_text=re.compile("The longer log wins$"))
-    expect(titles).to_have_count(2)
-    assert {it.partition(":")[0] for it in titles.all_inner_texts()} == {
-        "Known bug",
-        "What if this were the rule",
-    }
-
-
 def test_terms_are_found_while_the_rest_is_on_its_way_and_the_query_is_kept(open_page):
     page = open_page("/tools", ready=False)
-    page.link.routes["/search/questions.json"] = lambda _: asyncio.Event().wait()
+    withhold(page, "/search/questions.json")
     page.locator("#theme:enabled").wait_for(state="attached")
     page.keyboard.type("/whats a term")
     expect(page.locator(".se-status")).to_contain_text("Only terms are available so far")
