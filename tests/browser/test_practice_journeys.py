@@ -140,8 +140,8 @@ def test_the_exam_and_a_level_are_done_with_keys_at_400_percent(open_page, serve
     assert unseen_stops(page) == []
     leave_seconds(page, 100)
     pass_time(page, until=page.locator(".pr-warning[open]"))
-    expect(page.locator(".pr-warning")).to_be_focused()
-    expect_no_barriers(page, theme, ".pr-warning")
+    expect(page.locator(".pr-warning[open]")).to_be_focused()
+    expect_no_barriers(page, theme, ".pr-warning[open]")
     leave_seconds(page, 0)
     pass_time(page, until=page.locator("#result"))
     expect_reading_from(page, "#result")

@@ -52,9 +52,8 @@ def test_a_question_is_a_table_and_its_verdict_and_run_are_spoken(open_page, ser
     assert verdict.startswith("Not right.")
     assert mistake["name"]["en"] in verdict
     assert "due for review today" not in verdict
-    page.get_by_role("button", name=re.compile(f"See this rule fail ?: {mistake['name']['en']}")).press(
-        "Enter"
-    )
+    rule_fails = re.compile(f"See this rule fail ?: {mistake['name']['en']}")
+    page.get_by_role("button", name=rule_fails).press("Enter")
     page.locator(".pq-run input").press("End")
     page.get_by_role("button", name="Previous step").press("Enter")
     page.get_by_role("button", name="Next step").press("Enter")
