@@ -11,6 +11,9 @@ from tests.simulated.expect import expect
 CHINESE = re.compile("[\u4e00-\u9fff]")
 THREE_ENGLISH_WORDS = re.compile(r"[a-z]{2,} [a-z]{2,} [a-z]{2,}")
 OWN_NAMES = "Quorumscope|Paxos|Znodes"
+CHINESE_COMES_EMPTY = """globalThis.isCut = true;
+  globalThis.fetch = (whole => async (url, how) =>
+    isCut && String(url).includes('/i18n/zh.json') ? new Response('') : whole(url, how))(fetch);"""
 DARK_READER_STARTS = "scheme => { document.documentElement.dataset.darkreaderScheme = scheme; }"
 """How the extension marks a page that it recolours. It leaves again when the lock appears."""
 LOCK = 'head meta[name="darkreader-lock"]'
@@ -67,13 +70,11 @@ def test_no_text_is_missing_so_that_its_key_shows(open_page, room):
 
 
 def test_a_language_that_cannot_be_fetched_leaves_the_page_as_it_was(open_page, room):
-    page = open_page("/manual", ready=False)
-    with page.answering("/i18n/zh.json", 200, content=b""):
-        page.goto(room.viewer)
-        page.wait_for_selector(".ready .node")
-        page.keyboard.press("l")
-        expect(page.locator(".notice.shown")).to_have_text(text_of("actions.why.offline"))
-        expect(page.locator("html")).to_have_attribute("lang", "en")
+    page = open_page(room.viewer, script=CHINESE_COMES_EMPTY)
+    page.keyboard.press("l")
+    expect(page.locator(".notice.shown")).to_have_text(text_of("actions.why.offline"))
+    expect(page.locator("html")).to_have_attribute("lang", "en")
+    page.evaluate("void (globalThis.isCut = false)")
     page.keyboard.press("l")
     expect(page.locator("html")).to_have_attribute("lang", "zh-CN")
 
