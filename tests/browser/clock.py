@@ -17,7 +17,8 @@ def stop_clock(page: Page) -> None:
 def pass_time(page: Page, seconds: float = 120, *, until: Locator | None = None) -> None:
     """Let these seconds pass at once, with their timers, pictures and answers from the server.
 
-    With `until`, they end as soon as that is visible, and it is an error if it never is.
+    With `until`, they end as soon as that is visible. If it is not by then, time goes on at its real pace
+    for as long as any wait lasts.
     """
     __tracebackhide__ = True
     if until is None:

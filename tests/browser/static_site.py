@@ -21,7 +21,9 @@ TYPES = {
     ".txt": "text/plain",
 }
 """As few as Debian 12's nginx knows."""
-SAVES_DATA = "Object.defineProperty(navigator, 'connection', {value: {saveData: true}})"
+SAVES_DATA = """Object.defineProperty(navigator, 'connection', {
+  get: () => ({saveData: !sessionStorage.testHasData}),
+})"""
 """A page's `script` with which a room does not load the program by itself."""
 UNLIKELY = "/lessons/shop-close/?moves=crash+n3,restart+n3,crash+n2,restart+n2,crash+n1,crash+n3"
 """A won round whose moves no file has: only the program can answer them."""
@@ -118,6 +120,11 @@ class Visitor:
 def until(page: Page, condition: str) -> None:
     """Wait for an asynchronous function, whose promise `wait_for_function` would take for an answer."""
     assert page.evaluate(UNTIL, [condition, Running.patience_ms])
+
+
+def stop_saving_data(page: Page) -> None:
+    """The program then starts from its snapshot, in a third of the time."""
+    page.evaluate("sessionStorage.testHasData = 'yes'")
 
 
 def forget_downloads(page: Page) -> None:

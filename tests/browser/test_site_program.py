@@ -13,7 +13,7 @@ from app.sim.show_me import claims
 from app.sim.timeline import Timeline
 from protocols.registry import PROTOCOLS
 from tests.browser.clock import pass_time, stop_clock
-from tests.browser.static_site import SAVES_DATA, UNLIKELY, forget_downloads, until
+from tests.browser.static_site import SAVES_DATA, UNLIKELY, forget_downloads, stop_saving_data, until
 from tests.people.controls import share, skip_to_result
 from tests.people.hands import GO_ON, STEP_PACE, Hands
 from tests.people.held import CONTEXT, TIME
@@ -113,12 +113,13 @@ def test_who_saves_data_loads_at_the_first_command_which_hits_the_moment_on_scre
     page = visit("/live", f"{SAVES_DATA}; {HELD_BACK}; testClock.stop()")
     pass_time(page, until=page.get_by_text("c1 sends x=5"))
     assert not host.large_files()
+    stop_saving_data(page)
     with page.expect_worker():
         page.get_by_role("button", name="Crash the leader", exact=True).click()
     pass_time(page, until=page.locator(".site-said"))
     expect(page.locator(GO_ON)).to_be_hidden()
     page.evaluate("releaseProgram()")
-    expect(page.locator(".site-said")).to_be_hidden()
+    pass_time(page, 0, until=page.locator("body:not(:has(.site-said:visible))"))
     pass_time(page, until=page.get_by_text("Leader n3 is down"))
     expect(page.get_by_text("y=2")).to_have_count(0)
     expect(page.locator(GO_ON)).to_be_hidden()
@@ -134,6 +135,7 @@ def test_another_size_is_shown_without_the_program_and_five_leads_back(visit, ho
     expect(page.locator('.ready .node[data-node^="n"]')).to_have_count(3)
     pass_time(page, until=page.locator(".node.leads"))
     assert not host.large_files()
+    stop_saving_data(page)
     crash(page, "n2")
     page.locator(".trail-marks .told").first.wait_for()
     page.wait_for_function(HAS_STATUSES, arg={"n2": "crashed"})
