@@ -105,6 +105,7 @@ export class Tab {
       else file(addressOf(href)).then(text => runInThisContext(text, href));
       await settle();
     }
+    document.dispatchEvent(new Event('DOMContentLoaded'));
   }
 
   /** Also applies the style sheets that the page has added meanwhile. */
