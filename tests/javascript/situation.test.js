@@ -21,7 +21,7 @@ async function run(name) {
 }
 
 /** The situations of a run, one after the other, each with what it said when it began, or began to say it in other words. */
-async function story(name) {
+async function situationsIn(name) {
   const {views, lens} = await run(name);
   const told = [];
   for (const view of views) {
@@ -30,6 +30,9 @@ async function story(name) {
   }
   return told;
 }
+
+const stories = new Map();
+const story = name => stories.getOrInsertComputed(name, situationsIn);
 
 /** @param {any[]} told @param {string} key */
 const found = (told, key) => told.find(s => s.key === `situation.${key}`)?.params;

@@ -11,14 +11,13 @@ import pytest
 from app.sim.trace import encode
 from tests.javascript import told
 from tests.node import node
-from tests.sweeping import sampled
 
 FILES = sorted(Path(__file__).parent.glob("*.test.js"))
-QUICK = [file for file in FILES if file.name != "search.test.js"]
+MARKS = {"search.test.js": pytest.mark.ci}
 """That one asks the whole index hundreds of questions."""
 
 
-@pytest.mark.parametrize("file", sampled(FILES, QUICK), ids=lambda file: file.name)
+@pytest.mark.parametrize("file", [pytest.param(it, marks=MARKS.get(it.name, ()), id=it.name) for it in FILES])
 def test_without_a_page(file: Path, tmp_path: Path) -> None:
     facts = getattr(told, file.name.partition(".")[0], dict)()
     (tmp_path / "told.json").write_bytes(encode(facts))
