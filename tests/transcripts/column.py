@@ -13,16 +13,17 @@ ABOUT_THE_LINE = [
 """These notices may come with a delay, and are left out."""
 
 
-def controls_of(seen: Seen) -> str:
-    """Return such as `[Go on] {will crash}`. That a page offers *Next* while it waits goes without saying."""
-    if seen.state == "waiting" and seen.button == sentence("story.next", {}):
+def controls_of(seen: Seen, is_desk: bool) -> str:
+    """Return such as `[Go on] {will crash}`. That a page offers *Next* while it waits goes without saying.
+    A desk has that bare label only between two others, for a time that depends on the delay."""
+    if (is_desk or seen.state == "waiting") and seen.button == sentence("story.next", {}):
         return ""
     return " ".join(([f"[{seen.button}]"] if seen.button else []) + [f"{{{mark}}}" for mark in seen.marks])
 
 
 class Column:
-    def __init__(self, tab: Tab) -> None:
-        self.tab = tab
+    def __init__(self, tab: Tab, is_desk: bool = False) -> None:
+        self.tab, self._is_desk = tab, is_desk
         self.lines: list[str] = []
         self.sentence = ""
         self.sentences = 0
@@ -71,7 +72,7 @@ class Column:
         if not self._is_loading:
             self._note_sentence(seen.sentence, seen.position)
         if not self._is_loading or not self.sentence:
-            self._note_controls(controls_of(seen))
+            self._note_controls(controls_of(seen, self._is_desk))
         self._coming += [it for it in seen.notices if it not in (*self._notices, *ABOUT_THE_LINE)]
         self._notices = seen.notices
         while self._coming and seen.state != "waiting":

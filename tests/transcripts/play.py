@@ -54,7 +54,7 @@ class Person:
     def __init__(self, world: World, script: Script, way: Way) -> None:
         self.world, self._way = world, way
         self.tab = Tab(world, PHONE if script.opening["phone"] else LAPTOP)
-        self.column = Column(self.tab)
+        self.column = Column(self.tab, is_desk=script.opening["verb"] == "class")
         self.column.lines += [*script.comments, script.opening[0]]
         self.columns = [self.column]
         self.pressed_at = 0.0

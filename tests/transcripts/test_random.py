@@ -7,7 +7,7 @@ from tests.transcripts.at_random import random_transcript
 from tests.transcripts.play import WAYS, difference, play
 
 
-@pytest.mark.parametrize("seed", sampled(range(60), [0, 1]))
+@pytest.mark.parametrize("seed", sampled(range(60), [0]))
 def test_random_presses_give_one_transcript_in_every_way(browsers, seed):
     expected = random_transcript(seed, browsers)
     for way in [it for it in WAYS if it != "0ms"]:
