@@ -24,7 +24,7 @@ from app.sim.timeline import Timeline, origin_view
 from app.sim.trace import encode
 from protocols.registry import client_of
 from tests.judge.probes import probe, restart_everything
-from tests.judge.runs import NODE
+from tests.node import started
 
 PLACES = ("start", "middle", "end")
 """At a step's start, its own commands have been given."""
@@ -142,6 +142,5 @@ def _answer(line: Timeline, request: Any) -> Any:
 
 @contextmanager
 def detour_judge() -> Iterator[DetourJudge]:
-    command = [str(NODE), str(Path(__file__).with_name("detours.js"))]
-    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as page:
+    with started(Path(__file__).with_name("detours.js")) as page:
         yield DetourJudge(page)

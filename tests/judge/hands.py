@@ -15,7 +15,7 @@ from app.server.errors import body_of
 from app.sim.describe import describe_services
 from app.sim.errors import Refused
 from app.sim.trace import encode
-from tests.node import NODE
+from tests.node import started
 from tests.rooms.people import TOKEN, Person
 
 FRAME = 0.1
@@ -70,8 +70,7 @@ class Hand(Person):
 
 @contextmanager
 def enter(room: Room, show: str, lang: str = "en", drives: bool = False) -> Iterator[Hand]:
-    command = [str(NODE), str(Path(__file__).with_name("hand.js"))]
-    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as process:
+    with started(Path(__file__).with_name("hand.js"), text=True) as process:
         yield Hand(room, process, show, lang, drives)
         assert process.stdin
         process.stdin.close()

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import json
-import subprocess
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -14,7 +12,8 @@ from app.sim.timeline import Timeline
 from app.sim.trace import encode
 from app.teach.classes.plan import Plan, QuestionPart, ScenarioPart
 from app.teach.lecture.part_rooms import scenario_of
-from tests.judge.runs import NODE, TICK
+from tests.judge.runs import TICK
+from tests.node import answer_of
 
 
 def plan_runs(plan: Plan, seconds: float = 90) -> Iterator[tuple[str, Any]]:
@@ -48,7 +47,4 @@ def watch_wall(run: Any, lang: str, narrated: bool = True) -> Any:
     """Play a run as the wall does, and return what `watch` returns. Without `narrated`, the scenario's
     sentences are left to the caption, which keeps them."""
     asked = encode({"run": run, "lang": lang, "narrated": narrated})
-    script = str(Path(__file__).with_name("wall.js"))
-    return json.loads(
-        subprocess.run([str(NODE), script], input=asked, stdout=subprocess.PIPE, check=True).stdout
-    )
+    return answer_of(Path(__file__).with_name("wall.js"), asked)

@@ -27,7 +27,7 @@ from app.sim.previews import end_of, first_room
 from app.sim.scenario import open_scenario, read_file
 from app.sim.timeline import Timeline, origin_view, plain_view
 from app.sim.trace import encode
-from tests.node import NODE
+from tests.node import started
 from tests.rooms.people import TOKEN, join
 
 TICK = 0.05
@@ -144,7 +144,6 @@ def watch(run: Any, lang: str, late: int = 0) -> Any:
 @cache
 def _watcher() -> subprocess.Popen[bytes]:
     """Start what watches all runs, one after the other: loading a page takes as long as playing a run."""
-    command = [str(NODE), str(Path(__file__).with_name("watch.js"))]
-    process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+    process = started(Path(__file__).with_name("watch.js"))
     atexit.register(process.communicate)  # it ends with its input
     return process

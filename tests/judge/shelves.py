@@ -1,7 +1,5 @@
 """Runs with random faults, and the judge of the shelves that a lens makes of them."""
 
-import json
-import subprocess
 from contextlib import suppress
 from pathlib import Path
 from random import Random
@@ -12,7 +10,7 @@ from app.sim.describe import describe_services
 from app.sim.errors import Refused
 from app.sim.timeline import Timeline, origin_view
 from app.sim.trace import encode
-from tests.judge.runs import NODE
+from tests.node import answer_of
 
 SIZES = (3, 4, 5, 7)
 ROUNDS = 8
@@ -62,5 +60,4 @@ def judged(line: Timeline, service: str, checks: str, bug: str = "") -> Any:
     beside shelves.js, and `bug` names one of its `BUGS`."""
     run = {"show": service, "services": describe_services(line.config), "view": origin_view(line.config)}
     given = encode(run | {"events": line.events(1, line.head), "checks": checks, "bug": bug})
-    command = [str(NODE), str(Path(__file__).with_name("shelves.js"))]
-    return json.loads(subprocess.run(command, input=given, stdout=subprocess.PIPE, check=True).stdout)
+    return answer_of(Path(__file__).with_name("shelves.js"), given)

@@ -2,38 +2,10 @@
 
 import pytest
 
-from app.sim.config import read_config
-from tests.judge.detours import Detour, detour_judge
-from tests.rooms.people import make_room
+from tests.judge.aftermath import ALL_DOWN, PATIENT, RED, TRANSFER, WRITE, keys_in, story
+from tests.judge.detours import Detour
 
 pytestmark = pytest.mark.ci
-
-TRANSFER = "request c1 transfer 5 at n1"
-ALL_DOWN = "crash n1; crash n2; crash n3; crash n4"
-WRITE = "timeout n1 election; 200; request c1 put x 1 at n1"
-PATIENT = {"options": {"client": {"timeout": "60s"}}}
-RED = "tell n1 propose red; 200"
-
-
-@pytest.fixture(scope="module")
-def judge():
-    with detour_judge() as page:
-        yield page
-
-
-def keys_in(verdict):
-    assert verdict["untrue"] == []
-    return [sentence["key"].partition(".")[2] for sentence in verdict["told"]]
-
-
-def story(judge, service, script, **config):
-    """Return the keys of the last command's story. A number lets milliseconds pass, and a hop takes 20."""
-    config = {"services": [service], "nodes": 4, "network": {"delay": "20ms"}} | config
-    line = make_room(read_config(config)).tree.current.timeline
-    *earlier, last = script.split("; ")
-    for step in earlier:
-        line.advance(line.time + 1000 * int(step)) if step.isdigit() else line.execute(step)
-    return keys_in(judge.judge_next(line, last))
 
 
 @pytest.mark.parametrize(

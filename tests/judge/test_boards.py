@@ -1,29 +1,16 @@
 """Boards and phases are true of the trace, lose nothing that a node holds, and have no words that cover
 others or are cut off."""
 
-import json
-import subprocess
-from pathlib import Path
-
 import pytest
 
 from app.sim.scenario import shipped_files
-from app.sim.trace import encode
 from protocols.registry import PROTOCOLS
-from tests.judge.runs import NODE, lesson_runs, room_run, scenario_run
+from tests.judge.on_boards import JUDGED, watch
+from tests.judge.runs import lesson_runs, room_run, scenario_run
 from tests.sweeping import sampled
 
-HOME = Path(__file__).with_name("boards")
-JUDGED = sorted(name for name in PROTOCOLS if (HOME / f"{name}.js").is_file())
 OF_PAXOS = [name for name in shipped_files() if "paxos" in name]
 SECONDS = 60
-
-
-def watch(run, lang, late=0):
-    """With `late`, each board is held against the state of that many moments later."""
-    asked = encode({"run": run, "lang": lang, "late": late})
-    done = subprocess.run([NODE, HOME / "watch.js"], input=asked, stdout=subprocess.PIPE, check=True)
-    return json.loads(done.stdout)
 
 
 @pytest.mark.parametrize("service", sampled(JUDGED, ["raft"]))
@@ -54,11 +41,8 @@ def test_a_board_does_not_show_the_rule_that_a_mutant_lacks(name):
     assert watch(scenario_run(name), "en")["errors"] == []
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("service", sorted({*PROTOCOLS} - {*JUDGED}))
-def test_a_plain_board_can_be_read(service):
-    errors = watch(room_run(service, SECONDS / 2, acts=True), "en")["errors"]
-    assert [error for error in errors if "is cut off" not in error] == []
+def test_each_protocols_board_has_a_judge():
+    assert sorted(PROTOCOLS) == JUDGED
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,8 @@ import pytest
 from app.sim.config import read_config
 from app.sim.errors import Refused
 from app.sim.timeline import Timeline
-from tests.judge.test_lanes import judged
+from tests.judge.lanes import judged
+from tests.sweeping import sampled
 
 pytestmark = pytest.mark.ci
 EVERY_MARK = {
@@ -45,8 +46,7 @@ def disturbed(nodes, seed, steps=16):
     return line
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("nodes", [3, 5])
+@pytest.mark.parametrize("nodes", sampled([3, 5], 1))
 def test_cards_are_true_under_random_faults(nodes):
     seen = judged({f"seed {seed}": disturbed(nodes, seed) for seed in range(6)}, "cards.js")
     assert not seen["errors"], "\n".join(seen["errors"])

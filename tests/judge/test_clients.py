@@ -8,7 +8,7 @@ import pytest
 from app.sim.config import read_config
 from app.sim.errors import Refused
 from app.sim.timeline import Timeline
-from tests.judge.test_lanes import disturbances, judged
+from tests.judge.lanes import disturbances, judged
 
 pytestmark = pytest.mark.ci
 VALUES = ("red", "purple", "green", "gold")

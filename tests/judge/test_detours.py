@@ -1,21 +1,24 @@
 """A fault at any step of a lesson is told truly, by the trace and by what probes get in a copy of the run."""
 
+from itertools import islice, product
+
 import pytest
 
-from tests.judge.detours import Detour, detour_judge, detours_from
+from tests.judge.detours import Detour, detours_from
+from tests.sweeping import sampled
 from tests.walk.lessons import LESSONS
 
-
-@pytest.fixture(scope="module")
-def judge():
-    with detour_judge() as page:
-        yield page.judge
+STRIDE = 7
+"""Each test takes every seventh detour of a lesson, and so meets each kind of fault."""
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("lesson", LESSONS)
-def test_every_detour_is_told_truly(judge, lesson):
-    untrue = {str(detour): judge(detour)["untrue"] for detour in detours_from(lesson)}
+@pytest.mark.ci
+@pytest.mark.parametrize(
+    ("lesson", "first"), sampled(product(LESSONS, range(STRIDE)), [("raft-election", 0), ("2pc-blocks", 1)])
+)
+def test_every_detour_is_told_truly(judge, lesson, first):
+    detours = islice(detours_from(lesson), first, None, STRIDE)
+    untrue = {str(detour): judge.judge(detour)["untrue"] for detour in detours}
     assert {detour: errors for detour, errors in untrue.items() if errors} == {}
 
 
@@ -33,7 +36,7 @@ CASES = [
 @pytest.mark.ci
 @pytest.mark.parametrize(("detour", "key", "params"), CASES, ids=str)
 def test_a_detour_says_what_still_works_and_for_whom(judge, detour, key, params):
-    verdict = judge(detour)
+    verdict = judge.judge(detour)
     told = {sentence["key"].partition(".")[2]: sentence["params"] for sentence in verdict["told"]}
     assert verdict["untrue"] == []
     assert key in told

@@ -7,18 +7,14 @@ from typing import Any
 
 import pytest
 
-from app.resources import SCENARIOS
-from app.rooms.metrics import Metrics
-from app.rooms.record import Record
 from app.rooms.room import Room
-from app.settings import Settings
 from app.sim.config import read_config
-from app.sim.scenario import read_file
 from app.sim.timeline import Timeline
 from app.texts import catalogue as texts
 from tests.judge.hands import FRAME, Hand, enter
 from tests.judge.runs import LIVE
-from tests.rooms.people import TOKEN
+from tests.sweeping import sampled
+from tests.visitors.rooms import live_room, room_on
 
 BEGUN = 1.0
 """Seconds after which somebody acts who has just turned to a protocol, and is still being welcomed to it."""
@@ -49,18 +45,6 @@ ASKS = {
     "3pc": "transfer 500",
 }
 """What a client is asked to do."""
-
-
-def live_room(**changes: object) -> Room:
-    config = read_file(SCENARIOS / "live.toml").config
-    return room_on(Timeline(config.model_copy(update={"scenario": None, **changes})))
-
-
-def room_on(line: Timeline) -> Room:
-    settings = Settings()
-    return Room(
-        Record.begin("live", {}, line, TOKEN, settings.max_branches), settings, Metrics(), TOKEN, True
-    )
 
 
 def wait(room: Room, seconds: float, *people: Hand) -> None:
@@ -102,8 +86,10 @@ def reasons(lang: str) -> tuple[str, ...]:
     return said["actions.queued"].partition("}")[2], *already
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(("lang", "services"), [("en", LIVE[::2]), ("zh", LIVE[1::2])])
+@pytest.mark.ci
+@pytest.mark.parametrize(
+    ("lang", "services"), sampled([("en", LIVE[:1]), ("en", LIVE[::2]), ("zh", LIVE[1::2])], 1)
+)
 def test_all_stays_true_under_a_visitors_hand(lang: str, services: tuple[str, ...]) -> None:
     """At last, who only watched acts as well, on a branch of their own."""
     room = live_room()
@@ -124,9 +110,11 @@ def test_all_stays_true_under_a_visitors_hand(lang: str, services: tuple[str, ..
         assert min(driver.sentences, watcher.sentences) > 3 * len(services)
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("service", ["zab", "zookeeper"])
-@pytest.mark.parametrize("victims", [["n3"], ["n4"], ["n1", "n2"], ["n1", "n2", "n3"]])
+@pytest.mark.ci
+@pytest.mark.parametrize("service", sampled(["zab", "zookeeper"], 1))
+@pytest.mark.parametrize(
+    "victims", sampled([["n3"], ["n4"], ["n1", "n2"], ["n1", "n2", "n3"]], [["n1", "n2"]])
+)
 def test_observers_are_not_told_as_voters(service: str, victims: list[str]) -> None:
     options = {service: {"observers": ["n4", "n5"]}}
     line = Timeline(

@@ -5,24 +5,10 @@ from itertools import product
 
 import pytest
 
-from tests.judge.detours import detour_judge
 from tests.judge.histories import SERVICES, SIZES, History, judge_history
-from tests.judge.test_stakes import prepared, reaching, words_in
-from tests.predictions.asking import asking
+from tests.judge.stakes import prepared, reaching, words_in
 from tests.predictions.endings import Ending
 from tests.sweeping import sampled
-
-
-@pytest.fixture(scope="module")
-def judge():
-    with detour_judge() as page:
-        yield page
-
-
-@pytest.fixture(scope="module")
-def ask():
-    with asking() as page:
-        yield page
 
 
 def lead(line, name, *unreached):
@@ -113,7 +99,7 @@ def test_an_older_value_is_at_stake_again_when_the_newer_is_out_of_reach(ask):
 @pytest.mark.ci
 @pytest.mark.parametrize(
     ("service", "size"),
-    sampled([*product(SERVICES, SIZES)], [("raft", 5), ("zab", 4), ("multi-paxos", 3), ("paxos", 7)]),
+    sampled([*product(SERVICES, SIZES)], [("raft", 5), ("zab", 3), ("multi-paxos", 3), ("paxos", 4)]),
 )
 def test_random_histories_end_as_the_rule_says(ask, judge, service, size):
     counts = Counter()

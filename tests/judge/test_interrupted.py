@@ -1,7 +1,6 @@
 """A fault at any moment of a request: its story agrees with what the run does afterwards."""
 
 import json
-import subprocess
 from pathlib import Path
 
 import pytest
@@ -11,7 +10,7 @@ from app.sim.describe import describe_services
 from app.sim.evaluation import leader
 from app.sim.timeline import Timeline
 from app.sim.trace import encode
-from tests.judge.runs import NODE
+from tests.node import started
 from tests.sweeping import sampled
 
 REQUESTS = {
@@ -31,8 +30,7 @@ FAULTS = {
 
 @pytest.fixture(scope="module")
 def direct():
-    command = [str(NODE), str(Path(__file__).with_name("interrupted.js"))]
-    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as page:
+    with started(Path(__file__).with_name("interrupted.js")) as page:
 
         def direct(run):
             page.stdin.write(encode(run) + b"\n")

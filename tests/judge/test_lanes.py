@@ -2,22 +2,19 @@
 the order of its server whatever goes wrong."""
 
 import json
-import subprocess
 from contextlib import suppress
 from random import Random
 
 import pytest
 
 from app.sim.config import read_config
-from app.sim.describe import describe_services
 from app.sim.errors import Refused
 from app.sim.previews import full_run
 from app.sim.scenario import load_scenario, open_scenario, shipped_files
-from app.sim.timeline import Timeline, origin_view
-from app.sim.trace import encode
-from tests.judge.runs import NODE
-from tests.judge.test_boards import HOME, watch
-from tests.sweeping import sampled
+from app.sim.timeline import Timeline
+from tests.judge.lanes import disturbances, judged
+from tests.judge.on_boards import watch
+from tests.sweeping import sampled, split
 
 SERVICES = ("2pc", "3pc", "tcc", "saga", "snapshot", "ricart-agrawala", "broadcast")
 SCENARIOS = sorted(name for name, path in shipped_files().items() if path.parent.name in SERVICES)
@@ -70,24 +67,6 @@ def transfer(service, options=None, seed=1):
     return line
 
 
-def judged(lines, script="orders.js"):
-    """Return what that script finds on the boards of these runs: by default what is false, and the last lanes
-    of each."""
-    runs = {
-        name: {
-            "show": line.config.services[0],
-            "config": {},
-            "services": describe_services(line.config),
-            "view": origin_view(line.config),
-            "events": line.events(1, line.head),
-            "now": line.time,
-        }
-        for name, line in lines.items()
-    }
-    done = subprocess.run([NODE, HOME / script], input=encode(runs), stdout=subprocess.PIPE, check=True)
-    return json.loads(done.stdout)
-
-
 def until_sent(line, kind):
     while not any(m["type"] == kind for m in line.view()["messages"].values()):
         line.advance(line.time + 500)
@@ -122,30 +101,6 @@ def test_a_lost_vote_is_followed_by_the_coordinators_time_out(service):
     assert decision["title"] == "abort"
 
 
-def disturbances(line, rng):
-    """Return commands that could be given now, for one node and one message."""
-    view, node = line.view(), rng.choice(line.config.nodes)
-    machine, others = view["nodes"][node], " ".join(it for it in line.config.nodes if it != node)
-    if machine["status"] != "up":
-        return [f"restart {node}", f"resume {node}", f"resume {node} timers first"]
-    commands = [
-        f"crash {node}",
-        f"pause {node}",
-        f"partition {node} | {others}",
-        "heal",
-        f"tell {node} refuse",
-    ]
-    commands += [
-        f"timeout {node} {name}" for name in machine["services"][line.config.services[0]]["timers"]
-    ] * 2
-    commands += [f"tell {node} abort t1", f"crash {node} before save"]
-    if view["messages"]:
-        message = f"#{rng.choice(list(view['messages']))}"
-        commands += [f"{verb} {message}" for verb in ("drop", "duplicate", "hold", "deliver")]
-        commands += [f"delay {message} {rng.choice([15, 60, 700])}ms"] * 3
-    return commands
-
-
 def disturbed(service, options, seed):
     rng, line = Random(seed), transfer(service, options, seed)
     for _ in range(16):
@@ -168,6 +123,7 @@ VARIANTS = {
 
 
 @pytest.mark.ci
+@pytest.mark.parametrize("seeds", split(range(30), 10))
 @pytest.mark.parametrize("variant", sampled(list(VARIANTS), ["2pc", "3pc"]))
-def test_each_lane_has_the_order_of_its_server_under_random_faults_and_touched_timers(variant):
-    assert judged({f"seed {seed}": disturbed(*VARIANTS[variant], seed) for seed in range(30)})["errors"] == []
+def test_each_lane_has_the_order_of_its_server_under_random_faults_and_touched_timers(variant, seeds):
+    assert judged({f"seed {seed}": disturbed(*VARIANTS[variant], seed) for seed in seeds})["errors"] == []

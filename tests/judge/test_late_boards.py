@@ -1,7 +1,5 @@
 """A page that arrives late, reloads or was offline has the board of one that watched, or marks the gap."""
 
-import json
-import subprocess
 from contextlib import suppress
 from random import Random
 
@@ -12,8 +10,9 @@ from app.sim.errors import Refused
 from app.sim.scenario import open_scenario, shipped_files
 from app.sim.timeline import Timeline, origin_view
 from app.sim.trace import encode
-from tests.judge.runs import NODE, scenario_run
-from tests.judge.test_boards import HOME, JUDGED
+from tests.judge.on_boards import HOME, JUDGED
+from tests.judge.runs import scenario_run
+from tests.node import answer_of
 from tests.sweeping import sampled
 
 pytestmark = pytest.mark.ci
@@ -26,8 +25,7 @@ def scenarios_of(service):
 
 
 def check(runs):
-    done = subprocess.run([NODE, HOME / "late.js"], input=encode(runs), stdout=subprocess.PIPE, check=True)
-    errors = json.loads(done.stdout)
+    errors = answer_of(HOME / "late.js", encode(runs))
     assert not errors, "\n".join(errors)
 
 

@@ -2,16 +2,10 @@
 
 import pytest
 
-from tests.judge.detours import Detour, detour_judge
-from tests.judge.test_aftermath import PATIENT, WRITE, keys_in, story
+from tests.judge.aftermath import PATIENT, WRITE, keys_in, story
+from tests.judge.detours import Detour
 
 pytestmark = pytest.mark.ci
-
-
-@pytest.fixture(scope="module")
-def judge():
-    with detour_judge() as page:
-        yield page
 
 
 def told(judge, moment, commands):

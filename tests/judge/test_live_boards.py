@@ -3,19 +3,13 @@
 import pytest
 
 from tests.sweeping import sampled
-from tests.visitors.test_figure import arrive
-from tests.visitors.test_settling import after, check, live
-from tests.visitors.test_stories import room_that_retries
-from tests.visitors.visitors import Visitor, browsing
+from tests.visitors.rooms import room_that_retries
+from tests.visitors.settling import after, check, live
+from tests.visitors.visitors import Visitor
 from tests.visitors.walk import press
+from tests.visitors.watching import arrive
 
 pytestmark = pytest.mark.ci
-
-
-@pytest.fixture(scope="module")
-def browser():
-    with browsing() as running:
-        yield running
 
 
 def board_in(browser):
@@ -85,7 +79,6 @@ def test_a_request_that_cannot_begin_leaves_a_split_on_the_board(browser):
     assert board_in(browser)["about"] == split
 
 
-@pytest.mark.slow
 def test_the_board_returns_to_a_blocked_transfer_and_keeps_its_beginning(browser):
     it = live(browser, "2pc", room_that_retries())  # so that later transfers take the board
     it.do("crash-after-votes")
@@ -99,7 +92,6 @@ def test_the_board_returns_to_a_blocked_transfer_and_keeps_its_beginning(browser
     assert (board_in(browser)["about"], board_in(browser)["hasGap"]) == (blocked, False)
 
 
-@pytest.mark.slow
 def test_a_split_is_shown_with_its_sentence_after_many_later_transfers(browser):
     it = live(browser, "3pc")
     it.do("cut-at-precommit")
@@ -158,7 +150,6 @@ def test_a_read_after_a_failed_write_has_no_marks_of_the_write_before(browser):
     assert {key for row in board_in(browser)["rows"] for key in row["cells"]} == {"holds", "r"}
 
 
-@pytest.mark.slow
 def test_an_outcome_that_the_coordinator_passes_on_has_its_own_round(browser):
     visitor = arrive(browser, "3pc")
     accept(visitor, "crash-after-precommit")

@@ -10,7 +10,7 @@ from tests.sweeping import sampled
 pytestmark = pytest.mark.ci
 
 SERVICES = ("raft", "multi-paxos", "zab", "zookeeper")
-SAMPLE = [("raft", 7, 1), ("raft", 4, 0), ("multi-paxos", 5, 0), ("zab", 5, 1), ("zookeeper", 3, 0)]
+SAMPLE = [("raft", 4, 1), ("multi-paxos", 3, 0), ("zab", 3, 1)]
 
 
 @pytest.mark.parametrize(("service", "size", "seed"), sampled([*product(SERVICES, SIZES, range(4))], SAMPLE))
@@ -21,18 +21,20 @@ def test_shelves_are_true_under_random_faults(service: str, size: int, seed: int
     assert {"dashed", "pale", "cargo"} <= {*verdict["seen"]}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("service", "bug", "complaint"),
-    [
-        ("multi-paxos", "filled too early", "it is filled if the server knows"),
-        ("multi-paxos", "wrong cargo", "it is in the message"),
-        ("raft", "wrong term", "its era is true"),
-        ("raft", "struck out while it is there", "what is struck out"),
-        ("raft", "everybody had it", "had it"),
-        ("zab", "myid always decides", "has broken a tie"),
-        ("zab", "crowned before synchronising", "it has the crown"),
-    ],
+    sampled(
+        [
+            ("multi-paxos", "filled too early", "it is filled if the server knows"),
+            ("multi-paxos", "wrong cargo", "it is in the message"),
+            ("raft", "wrong term", "its era is true"),
+            ("raft", "struck out while it is there", "what is struck out"),
+            ("raft", "everybody had it", "had it"),
+            ("zab", "myid always decides", "has broken a tie"),
+            ("zab", "crowned before synchronising", "it has the crown"),
+        ],
+        1,
+    ),
 )
 def test_the_judge_finds_a_false_shelf(service: str, bug: str, complaint: str) -> None:
     verdict = judged(faulty_run(service, 3, 0), service, "log-shelves.js", bug)

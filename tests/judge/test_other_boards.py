@@ -9,8 +9,8 @@ import pytest
 from app.pictures.picture import Moment, Size, drawing
 from app.sim.previews import full_run
 from app.sim.scenario import open_scenario
+from tests.judge.on_boards import watch
 from tests.judge.runs import scenario_run
-from tests.judge.test_boards import watch
 from tests.sweeping import sampled
 
 HOME = Path(__file__).parents[2] / "scenarios"

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from itertools import product
+
 import pytest
 
 from app.teach.classes.plan import read_plan, ready_plans
@@ -9,14 +11,16 @@ from tests.judge.plans import plan_runs, watch_wall
 from tests.sweeping import sampled
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("lang", ["en", "zh"])
-def test_the_runs_of_the_shipped_questions(lang: str) -> None:
-    for name, plan in ready_plans().items():
-        for part, run in plan_runs(plan):
-            seen = watch_wall(run, lang)
-            assert (seen["errors"], seen["early"]) == ([], []), (name, part)
-            assert seen["read"], (name, part)
+@pytest.mark.ci
+@pytest.mark.parametrize(
+    ("name", "lang"),
+    sampled(product(ready_plans(), ["zh", "en"]), [("2-all-or-nothing", "zh"), ("15-raft", "en")]),
+)
+def test_the_runs_of_the_shipped_questions(name: str, lang: str) -> None:
+    for part, run in plan_runs(ready_plans()[name]):
+        seen = watch_wall(run, lang)
+        assert (seen["errors"], seen["early"]) == ([], []), part
+        assert seen["read"], part
 
 
 @pytest.mark.parametrize("scenario", sampled(["10-leader-crash", "30-coordinator-dies", "10-nwr-overlap"], 1))

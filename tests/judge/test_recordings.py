@@ -1,7 +1,5 @@
 """Recorded runs, as frames and GIFs play them: in true beats that stand until they have been read."""
 
-import json
-import subprocess
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -11,7 +9,7 @@ import pytest
 from app.sim.config import ClusterConfig
 from app.sim.previews import full_run
 from app.sim.scenario import load_scenario, shipped_scenario
-from tests.judge.runs import NODE
+from tests.node import answer_of
 from tests.sweeping import sampled
 
 RUNS = (
@@ -43,8 +41,7 @@ def watched(name: str, *, has_words: bool = False) -> Any:
 
 def played(config: ClusterConfig) -> Any:
     run = full_run(config)
-    command = [NODE, Path(__file__).with_name("recordings.js")]
-    return json.loads(subprocess.run(command, input=run, stdout=subprocess.PIPE, check=True).stdout)
+    return answer_of(Path(__file__).with_name("recordings.js"), run)
 
 
 def story(name: str) -> str:

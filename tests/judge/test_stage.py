@@ -31,7 +31,7 @@ def test_a_room_says_what_is_true(service: str, monkeypatch: pytest.MonkeyPatch)
         assert seen["sentences"] > 3, "the stage hardly spoke"
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 def test_no_read_is_promised_what_a_failed_write_has_left(monkeypatch: pytest.MonkeyPatch) -> None:
     acts = ((6, "request c1 get x at n1"), (12, "partition n3 | n1 n2"), (13, "request c1 put x 8 at n3"))
     monkeypatch.setattr(runs, "ACTS", acts)
@@ -57,7 +57,7 @@ LOST = {
 """Somebody is elected, and no longer leads a moment later."""
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 @pytest.mark.parametrize("service", LOST)
 def test_who_has_lost_the_lead_counts_nobody(service: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(runs, "ACTS", LOST[service])

@@ -1,7 +1,5 @@
 """Under random faults, each server's tag says what that server has of the write at stake."""
 
-import json
-import subprocess
 from contextlib import suppress
 from itertools import product
 from pathlib import Path
@@ -14,7 +12,7 @@ from app.sim.describe import describe_services
 from app.sim.errors import Refused
 from app.sim.timeline import Timeline, origin_view
 from app.sim.trace import encode
-from tests.judge.runs import NODE
+from tests.node import answer_of
 from tests.sweeping import sampled
 
 pytestmark = pytest.mark.ci
@@ -60,9 +58,8 @@ def faulty_run(service: str, seed: int) -> Timeline:
 def test_tags_are_true_under_random_faults(service: str, seed: int) -> None:
     line = faulty_run(service, seed)
     run = {"show": service, "services": describe_services(line.config), "view": origin_view(line.config)}
-    command = [str(NODE), str(Path(__file__).with_name("tags.js"))]
     given = encode(run | {"events": line.events(1, line.head)})
-    verdict = json.loads(subprocess.run(command, input=given, stdout=subprocess.PIPE, check=True).stdout)
+    verdict = answer_of(Path(__file__).with_name("tags.js"), given)
     assert verdict["untrue"] == []
     assert "stored" in verdict["looks"]
     assert len(verdict["looks"]) > 1

@@ -3,18 +3,12 @@
 import pytest
 
 from app.sim.config import read_config
-from tests.judge.detours import Detour, detour_judge
+from tests.judge.detours import Detour
 from tests.rooms.people import make_room
 
 pytestmark = pytest.mark.ci
 
 TRANSFER = "request c1 transfer 5 at n1"
-
-
-@pytest.fixture(scope="module")
-def judge():
-    with detour_judge() as page:
-        yield page
 
 
 def words_of(judge, service, script, **options):

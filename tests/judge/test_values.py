@@ -2,20 +2,14 @@
 
 import pytest
 
-from tests.judge.detours import Detour, detour_judge
-from tests.judge.test_reasons import sentences, story
+from tests.judge.detours import Detour
+from tests.judge.reasons import sentences, story
 
 pytestmark = pytest.mark.ci
 
 TWO_DOWN = "crash n1; crash n2; request c1 put x 1 at n3"
 SIBLINGS = f"{TWO_DOWN}; 2000; request c1 put x 2 at n3"
 ALONE = "partition n1 c1 | n2 n3 n4 n5 c2; request c1 put x 1 at n1; 30"
-
-
-@pytest.fixture(scope="module")
-def judge():
-    with detour_judge() as page:
-        yield page
 
 
 @pytest.mark.parametrize(

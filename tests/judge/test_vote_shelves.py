@@ -9,9 +9,8 @@ import pytest
 from app.sim.config import read_config
 from app.sim.errors import Refused
 from app.sim.timeline import Timeline
-from tests.judge.detours import detour_judge
-from tests.judge.test_lanes import disturbances, judged
-from tests.judge.test_reasons import story
+from tests.judge.lanes import disturbances, judged
+from tests.judge.reasons import story
 
 pytestmark = pytest.mark.ci
 SIZES = (3, 4, 5, 7)
@@ -97,10 +96,9 @@ def test_paxos_shows_promises_proposals_and_what_is_known_to_be_chosen():
         ("partition n1 n2 n4 n5 c1 | n3", ["commit.abort.unacked", "commit.timeout-commits"]),
     ],
 )
-def test_an_abort_for_a_missing_acknowledgement_is_told_with_that_reason(fault, keys):
+def test_an_abort_for_a_missing_acknowledgement_is_told_with_that_reason(judge, fault, keys):
     config = {"options": {"3pc": {"missingAck": "abort"}}, "network": {"delay": "10ms"}}
     steps = ("request c1 transfer 1000 at n1", 35 if "drop" in fault else 45, fault)
-    with detour_judge() as judge:
-        told = story(judge, "3pc", *steps, **config)
+    told = story(judge, "3pc", *steps, **config)
     assert [key for key in told if key in keys] == keys
     assert told["commit.abort.unacked"]["nodes"] == ["n3"]

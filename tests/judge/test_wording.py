@@ -2,20 +2,14 @@
 
 import pytest
 
-from tests.judge.detours import Detour, detour_judge
-from tests.judge.test_aftermath import ALL_DOWN, PATIENT, RED, TRANSFER, WRITE, keys_in, story
-from tests.judge.test_reasons import story as story_of_five
+from tests.judge.aftermath import ALL_DOWN, PATIENT, RED, TRANSFER, WRITE, keys_in, story
+from tests.judge.detours import Detour
+from tests.judge.reasons import story as story_of_five
 
 pytestmark = pytest.mark.ci
 
 CUT = "partition n4 | n1 n2 n3"
 THREE_DOWN = "crash n1; crash n2; crash n3"
-
-
-@pytest.fixture(scope="module")
-def judge():
-    with detour_judge() as page:
-        yield page
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ import pytest
 
 from app.sim.previews import full_run
 from app.sim.scenario import open_scenario
-from tests.judge.test_boards import watch
+from tests.judge.on_boards import watch
 from tests.sweeping import sampled
 
 HOME = Path(__file__).parents[2] / "scenarios"

@@ -23,6 +23,8 @@ const LENSES = readdirSync(new URL('js/lenses', HOME))
   .filter(name => name.endsWith('.js'))
   .map(name => name.slice(0, -3));
 
+const textsByLanguage = new Map();
+
 /** All texts of a language that pages load at once. @param {string} lang */
 export function catalogue(lang) {
   const home = new URL(`i18n/${lang}/`, HOME);
@@ -54,7 +56,7 @@ export async function makeContext({services, show, config}, lang, clock) {
   document.body.dataset = {lenses: LENSES.join(' ')};
   const store = new Store({fetchJson: async () => []});
   const later = name => JSON.parse(readFileSync(new URL(`i18n/${lang}/later/${name}.json`, HOME), 'utf8'));
-  const i18n = new I18n(lang, {load: async (_lang, name) => (name ? later(name) : catalogue(lang))});
+  const i18n = new I18n(lang, {load: async (_lang, name) => (name ? later(name) : textsByLanguage.getOrInsertComputed(lang, catalogue))});
   await i18n.ready();
   const lenses = new Lenses();
   lenses.report = (_service, error) => {

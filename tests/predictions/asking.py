@@ -1,20 +1,17 @@
 """What a page would ask about commands."""
 
 import json
-import subprocess
 from contextlib import contextmanager
 from pathlib import Path
 
 from app.sim.describe import describe_services
 from app.sim.trace import encode
-from tests.judge.runs import NODE
+from tests.node import started
 
 
 @contextmanager
 def asking():
-    with subprocess.Popen(
-        [str(NODE), str(Path(__file__).with_name("ask.js"))], stdin=subprocess.PIPE, stdout=subprocess.PIPE
-    ) as page:
+    with started(Path(__file__).with_name("ask.js")) as page:
 
         def ask(line, commands, is_checked=True):
             """Give the commands, and return what the page would ask."""

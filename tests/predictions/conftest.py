@@ -3,7 +3,7 @@ import pytest
 from tests.predictions.asking import asking
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture(scope="session")
 def ask():
     with asking() as ask:
         yield ask

@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.judge.test_stakes import CUT_OFF, LOGS, WRITE, prepared, reaching
-from tests.predictions.test_keys import endings_of
+from tests.judge.stakes import CUT_OFF, LOGS, WRITE, prepared, reaching
+from tests.predictions.luck import endings_of
 
 pytestmark = pytest.mark.ci
 

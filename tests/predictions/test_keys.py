@@ -2,140 +2,24 @@
 and delays."""
 
 import re
-from functools import cache
 from itertools import product
-from random import Random
 
 import pytest
 
 from app.sim.config import read_config
-from app.sim.errors import Refused
 from app.sim.evaluation import leader
 from app.sim.timeline import Timeline
 from tests.judge.runs import LIVE
 from tests.predictions.endings import Ending
+from tests.predictions.luck import (
+    NODES,
+    QUESTIONS,
+    agrees,
+    config_of,
+    endings_of,
+    questions_in,
+)
 from tests.sweeping import sampled
-
-NODES = ["n1", "n2", "n3", "n4", "n5"]
-ACTIONS_PER_RUN = 14
-SLOW_DISKS = (4, 5)
-"""The seeds of runs in which a write takes time."""
-QUESTIONS = {
-    "raft": {"survives", "leader", "majority", "confirms", "write", "electable"},
-    "zookeeper": {"survives", "leader", "majority"},
-    "multi-paxos": {"survives", "leader", "majority", "confirms", "write"},
-    "paxos": {"survives", "value", "proposal", "wins", "replaced", "adopts"},
-    "2pc": {"outcome", "commits", "learns"},
-    "3pc": {"outcome", "commits"},
-    "quorum": {"stores", "writable", "read"},
-}
-
-
-@cache
-def config_of(service, seed=1, latency=None):
-    disk = {"disk": {"latency": latency}} if latency else {}
-    return read_config({"services": [service], "nodes": 5, "clients": 1, "seed": seed} | disk)
-
-
-def luck(asked):
-    """Yield commands that change who is first: one server is slow, or only one is quick and early."""
-    yield []
-    for node in NODES:
-        yield slowed([node])
-        yield [*slowed([it for it in NODES if it != node]), f"clock {node} 1.2"]
-    if (asked["key"], asked["truth"]) == ("survives", "either"):  # ZAB waits a while for better votes
-        yield [f"link {it} -> * delay 900ms..900ms" for it in asked["params"]["nodes"]]
-    if asked["key"] == "electable":
-        yield [f"timeout {asked['params']['node']} election"]
-    if asked["key"] == "value":
-        yield from (
-            [f"hold Prepare {it} -> * if any", f"hold every Prepare {it} -> *"]
-            for it in NODES
-            if asked["truth"] == "either"
-        )
-    if asked["key"] == "read":
-        yield from (slowed([a, b]) for a in NODES for b in NODES if a < b)
-
-
-def slowed(nodes):
-    return [
-        text
-        for it in nodes
-        for text in (f"link {it} -> * delay 35ms..40ms", f"delay * {it} -> * 25ms if any")
-    ]
-
-
-def endings_of(line, asked):
-    service = line.config.services[0]
-    return {getattr(Ending(line.sim, service, asked["params"], it), asked["key"])() for it in luck(asked)}
-
-
-def agrees(asked, endings):
-    """What is certain happens in every run, and what is possible in some."""
-    match asked["key"], asked["truth"]:
-        case "electable" | "writable" | "wins", "yes":
-            return "yes" in endings
-        case "survives", "either":
-            return endings == {"yes", "no"}
-        case _, "either":
-            return {"first", "second"} <= endings
-        case _, "may-be-old":
-            return "old" in endings and "fails" not in endings
-    return endings == {asked["truth"]}
-
-
-def requests_of(service, rng, number):
-    a, b = rng.sample(NODES, 2)
-    transfers = [
-        [f"request c1 transfer {rng.choice((10, -10, 9000))} at n1"],
-        [f"tell {b} refuse", "request c1 transfer 10 at n1"],
-        ["crash n1 before save", "request c1 transfer 10 at n1"],
-    ]
-    return {
-        "zookeeper": [[f'tell c1 zk "create /n{number}"']],
-        "paxos": [
-            [f"tell {a} propose v{number}"],
-            [f"tell {a} propose v{number}", f"tell {b} propose w{number}"],
-            [f"request c1 propose v{number} at {a}"],
-        ],
-        "quorum": [
-            [f"request c1 put x {number} at {a}"],
-            [f"tell c1 levels {rng.randint(1, 3)} {rng.randint(1, 2)}", f"request c1 get x at {a}"],
-            [f"hold every StoreRequest * -> {b} on quorum", f"request c1 put x {number} at {a}"],
-        ],
-        "2pc": transfers,
-        "3pc": transfers,
-    }.get(service, [[f"request c1 put x {number} at {a}"], [f"request c1 put x {number}"]])
-
-
-def an_action(line, rng, number):
-    down = [name for name in NODES if line.sim.cluster.machines[name].status != "up"]
-    side = rng.sample(NODES, rng.choice((1, 2)))
-    leading = leader(line.sim.cluster)
-    faults = [
-        [f"crash {rng.choice(NODES)}"],
-        [f"crash {leading.machine.name if leading else 'n1'}"],
-        [f"partition {' '.join(side)} | {' '.join(it for it in NODES if it not in side)}"],
-    ]
-    repairs = [[f"restart {it}" for it in down]] * bool(down) + [["heal"]] * bool(
-        line.sim.cluster.network.groups
-    )
-    kinds = [faults, *[repairs] * 2, *[requests_of(line.config.services[0], rng, number)] * 2]
-    return rng.choice(rng.choice([it for it in kinds if it]))
-
-
-def questions_in(ask, service, seed):
-    latency = "10ms" if seed in SLOW_DISKS else None
-    rng, line = Random(f"{service} {seed}"), Timeline(config_of(service, seed, latency))
-    line.advance(1_500_000)
-    for number in range(ACTIONS_PER_RUN):
-        try:
-            asked = ask(line, commands := an_action(line, rng, number))
-        except Refused:
-            continue
-        if asked:
-            yield line, asked, commands
-        line.advance(line.time + rng.choice((rng.randrange(5_000, 70_000), 2_000_000)))
 
 
 @pytest.mark.parametrize(
@@ -156,7 +40,6 @@ def test_a_key_holds_whatever_the_timers_and_delays(ask, service, seed):
     assert set(keys) <= QUESTIONS[service]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("service", sampled(LIVE, ["3pc"]))
 def test_the_same_words_never_have_two_keys(ask, service):
     """After the class, a question is read without its picture."""
@@ -244,10 +127,10 @@ def test_a_write_is_asked_about_unless_a_rule_or_a_slow_link_decides_it(ask, hin
         assert agrees(asked, {getattr(ending, asked["key"])()})
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("service", ["2pc", "3pc"])
-@pytest.mark.parametrize("victim", ["n1", "n3"])
-@pytest.mark.parametrize("latency", [None, "10ms"])
+@pytest.mark.parametrize(
+    ("victim", "latency"), sampled(product(["n1", "n3"], [None, "10ms"]), [("n1", "10ms"), ("n3", None)])
+)
 def test_a_crash_at_any_moment_of_a_transfer(ask, service, victim, latency):
     truths = {}
     for span in range(4_000, 180_000 if latency else 110_000, 7_000):
@@ -258,9 +141,8 @@ def test_a_crash_at_any_moment_of_a_transfer(ask, service, victim, latency):
     assert {"commit", "blocked" if (service, victim) == ("2pc", "n1") else "abort"} <= {*truths.values()}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("sides", ["n1 n2 | n3 n4 n5", "n1 | n2 n3 n4 n5", "n1 n2 n3 | n4 | n5"])
-@pytest.mark.parametrize("latency", [None, "10ms"])
+@pytest.mark.parametrize("latency", sampled([None, "10ms"], 1))
 def test_a_partition_at_any_moment_of_three_phases(ask, sides, latency):
     truths = set()
     for span in range(4_000, 180_000 if latency else 110_000, 5_000):
@@ -289,7 +171,6 @@ def test_a_read_that_is_cut_off_from_the_newest_value_does_not_blame_timing(ask)
     assert ask(settled("quorum", *steps), ["request c1 get x at n2"])["reason"] == "only-old"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("cooperative", "before", "faults", "reasons"),
     [
@@ -317,7 +198,6 @@ def test_whether_a_participant_in_doubt_learns_the_decision(ask, cooperative, be
     assert found >= reasons
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("fault", "reasons"),
     [
@@ -451,8 +331,7 @@ def test_a_question_says_that_the_coordinator_has_restarted(ask):
     assert asked["truth"] == "abort"
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("latency", [None, "10ms"])
+@pytest.mark.parametrize("latency", sampled([None, "10ms"], 1))
 @pytest.mark.parametrize("service", ["2pc", "3pc", "paxos", "quorum"])
 def test_the_key_about_a_single_message_holds(ask, service, latency):
     start, asked_about = Timeline(config_of(service, latency=latency)), set()

@@ -5,8 +5,8 @@ from itertools import combinations
 
 import pytest
 
+from tests.predictions.arrangements import CARRIERS, arrangement, under_way
 from tests.predictions.endings import Ending
-from tests.predictions.test_answers import CARRIERS, arrangement, under_way
 
 pytestmark = pytest.mark.ci
 

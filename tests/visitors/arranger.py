@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import Any
 
 from tests.visitors.sequences import Experimenter
-from tests.visitors.test_stories import arrive
 from tests.visitors.visitors import Browser
+from tests.visitors.watching import arrive
 
 
 class Arranger(Experimenter):
@@ -22,7 +22,9 @@ class Arranger(Experimenter):
 
     def rest(self) -> bool:
         """Watch until the picture waits. Return whether the story has more to come."""
-        assert self.visitor.look_until(lambda: self._is_over() or self.ask("waits"), 30), self.visitor.said
+        assert self.visitor.look_until(lambda: self._is_over() or self.visitor.page.waits, 30), (
+            self.visitor.said
+        )
         return not self.visitor.page.is_over
 
     def stop_at(self, type: str) -> None:
@@ -47,3 +49,11 @@ class Arranger(Experimenter):
             self.run("story.go")
         assert self.visitor.untrue == {}, (self.visitor.untrue, self.visitor.given)
         return " ".join(self.visitor.said[start:])
+
+
+def asking(browser, service: str, until: str = "", **story: object) -> Arranger:
+    it = Arranger(browser, service, **story)
+    it.begin(next(iter(it.visitor.page.names.values())))
+    if until:
+        it.stop_at(until)
+    return it

@@ -1,6 +1,6 @@
 /** A class's desk, wall or phone with both of its sockets, and without its elements. class_tabs.py runs it, one line for each frame. */
 
-import {createInterface} from 'node:readline';
+import {messages, say} from './lines.js';
 import {Surroundings, openTab} from './surroundings.js';
 import {mountParts, soon} from './parts.js';
 import {makeContext} from '../judge/theatre.js';
@@ -93,8 +93,7 @@ function openOverSockets(connection) {
 
 let page;
 openTab();
-for await (const line of createInterface({input: process.stdin})) {
-  const frame = JSON.parse(line);
+for (const frame of messages()) {
   if (frame.load) page = await Page.load(frame.load);
-  console.log(JSON.stringify(await page.frame(frame)));
+  say(await page.frame(frame));
 }

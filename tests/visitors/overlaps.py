@@ -23,7 +23,7 @@ from app.resources import SCENARIOS, STATIC
 from app.sim.errors import Refused
 from app.sim.scenario import read_file
 from tests.rooms.people import make_room
-from tests.visitors.test_invitations import SETTLED
+from tests.visitors.inviting import SETTLED
 from tests.visitors.visitors import Browser, Control, Visitor, browsing
 from tests.visitors.walk import PATIENCE_SECONDS, possible, press, press_any, walk
 
@@ -60,8 +60,8 @@ class Reader(Visitor):
         self._with_markup = with_markup
         super().__init__(room, browser, service)
 
-    def look(self, press: str = "", control: Control | None = None) -> None:
-        super().look(press, control)
+    def look(self, press: str = "", control: Control | None = None, **how) -> None:
+        super().look(press, control, **how)
         if self.page.shown:
             drawn = self._browser.draw(ask="frames", withMarkup=self._with_markup)
             self.frames += [Frame(self.page.caption, **frame) for frame in drawn]

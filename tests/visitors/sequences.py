@@ -8,9 +8,9 @@ from random import Random
 from typing import Any
 
 from app.sim.timeline import Timeline
-from tests.visitors.test_stories import NODES, line_of
 from tests.visitors.visitors import Control, Visitor
 from tests.visitors.walk import possible
+from tests.visitors.watching import NODES, line_of
 
 AFTERWARDS_US = 1_500_000
 DATA = ("log", "commitIndex", "store", "locks", "learned", "answered")

@@ -3,7 +3,7 @@
  * answered by a line that says what the page has sent and what it shows.
  */
 
-import {createInterface} from 'node:readline';
+import {messages, say} from './lines.js';
 import {Surroundings, openTab} from './surroundings.js';
 import {mountParts, soon} from './parts.js';
 import {Picture} from '../judge/picture.js';
@@ -152,14 +152,13 @@ const RECENT_EVENTS = 60;
 
 /** @type {Page} */ let page;
 let storage;
-for await (const line of createInterface({input: process.stdin})) {
-  const frame = JSON.parse(line);
+for (const frame of messages()) {
   if (frame.ask) {
-    console.log(JSON.stringify([...storage]));
+    say([...storage]);
     continue;
   }
   if (frame.load?.storage) storage = openTab(frame.load.storage);
   else if (frame.load) for (const listener of page.around.onLeaving) listener();
   if (frame.load) page = await Page.load(frame.load);
-  console.log(JSON.stringify(await page.frame(frame)));
+  say(await page.frame(frame));
 }

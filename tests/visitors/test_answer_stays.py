@@ -2,25 +2,16 @@
 
 import pytest
 
-from tests.judge.test_hands import live_room
 from tests.sweeping import sampled
+from tests.visitors.interruptions import interrupt
+from tests.visitors.rooms import live_room
 from tests.visitors.schedules import begin
 from tests.visitors.tabs import World
-from tests.visitors.test_schedules import interrupt
-from tests.visitors.visitors import browsing
-
-pytestmark = pytest.mark.ci
 
 CASES = [(role, how) for role in ("driver", "viewer") for how in ("waits", "is watched", "goes on")]
 
 
-@pytest.fixture(scope="module")
-def browsers():
-    with browsing("tab.js") as one, browsing("tab.js") as other:
-        yield [one, other]
-
-
-@pytest.mark.parametrize(("role", "how"), sampled(CASES, [("driver", "is watched"), ("viewer", "goes on")]))
+@pytest.mark.parametrize(("role", "how"), sampled(CASES, [("driver", "is watched")]))
 def test_an_answer_outlasts_five_minutes_and_a_reload(browsers, role, how):
     """The room runs on for a watcher, and after *Next*."""
     room = live_room()

@@ -7,25 +7,8 @@ import pytest
 
 from tests.judge.runs import LIVE
 from tests.sweeping import sampled
-from tests.visitors.arranger import Arranger
-from tests.visitors.test_stories import NODES
-from tests.visitors.visitors import browsing
-
-pytestmark = pytest.mark.ci
-
-
-@pytest.fixture(scope="module")
-def browser():
-    with browsing() as running:
-        yield running
-
-
-def asking(browser, service: str, until: str = "", **story: object) -> Arranger:
-    it = Arranger(browser, service, **story)
-    it.begin(next(iter(it.visitor.page.names.values())))
-    if until:
-        it.stop_at(until)
-    return it
+from tests.visitors.arranger import asking
+from tests.visitors.watching import NODES
 
 
 @pytest.mark.basic

@@ -4,13 +4,10 @@ from itertools import product
 
 import pytest
 
-from tests.judge.test_hands import live_room
 from tests.sweeping import sampled
-from tests.visitors.test_settling import check, live
-from tests.visitors.visitors import browsing
+from tests.visitors.rooms import live_room
+from tests.visitors.settling import check, live
 from tests.visitors.what_ifs import arranged, other_ending, watched
-
-pytestmark = pytest.mark.ci
 
 CAUSES = {"raft": "beat.raft.asks", "zab": "beat.zab.better", "multi-paxos": "beat.multi-paxos.asks"}
 EFFECTS = {
@@ -18,12 +15,6 @@ EFFECTS = {
     *("beat.zab.syncs", "conclusion.elected.zab", "beat.zab.truncates"),
 }
 CASES = [*product(("raft", "zab", "multi-paxos"), (0, 1, 2))]
-
-
-@pytest.fixture(scope="module")
-def browser():
-    with browsing() as running:
-        yield running
 
 
 @pytest.mark.parametrize(
@@ -43,7 +34,7 @@ def test_only_what_decides_is_told_between_opening_and_answer(browser, service, 
     assert it.visitor.untrue == {}
 
 
-@pytest.mark.parametrize("service", ["raft", "zab", "multi-paxos"])
+@pytest.mark.parametrize("service", sampled(["raft", "zab", "multi-paxos"], ["zab"]))
 def test_an_election_after_a_finished_write_has_all_its_steps(browser, service):
     it = live(browser, service)
     it.do(next(iter(it.visitor.page.names.values())))

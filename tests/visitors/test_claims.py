@@ -1,7 +1,6 @@
 """The claims of *Show me…*: how they are written, how they play, and what follows a touch."""
 
 import re
-from collections.abc import Iterator
 
 import pytest
 
@@ -19,12 +18,6 @@ from tests.visitors.visitors import Browser, Visitor, browsing
 
 CLAIMS = list(claims().values())
 IN_CI = [claims()[name] for name in ("paxos-livelock", "raft-old-term")]
-
-
-@pytest.fixture(scope="module")
-def browser() -> Iterator[Browser]:
-    with browsing() as opened:
-        yield opened
 
 
 def plain(text: str) -> str:
@@ -78,9 +71,8 @@ def test_a_command_from_outside_ends_the_script() -> None:
     assert [it.kind for it in line.events(touched + 1, line.head) if it.kind in ("say", "restart")] == []
 
 
-@pytest.mark.ci
 @pytest.mark.parametrize("claim", sampled(CLAIMS, IN_CI), ids=lambda it: it.name)
-@pytest.mark.parametrize("lang", LANGS)
+@pytest.mark.parametrize("lang", sampled(LANGS, 1))
 def test_it_says_only_its_sentences_and_ends_in_time(claim: Claim, lang: str, browser: Browser) -> None:
     """The page's clock is simulated, so the time does not depend on the machine."""
     played = play(claim, browser, lang)
@@ -95,7 +87,6 @@ def at_sentence(claim: Claim, browser: Browser, number: int) -> Visitor:
     return visitor
 
 
-@pytest.mark.ci
 def test_the_last_sentence_stays_with_its_picture(browser: Browser) -> None:
     """The livelock would end by itself if time went on."""
     claim = claims()["paxos-livelock"]
@@ -105,7 +96,6 @@ def test_the_last_sentence_stays_with_its_picture(browser: Browser) -> None:
     assert (visitor.page.caption, visitor.page.time) == before
 
 
-@pytest.mark.ci
 @pytest.mark.parametrize(
     "claim",
     sampled(CLAIMS, [claims()["2pc-single-point"], claims()["zab-cold-start"]]),
@@ -127,9 +117,8 @@ def test_a_touch_ends_its_sentences_and_undo_brings_them_back(claim: Claim, brow
     assert visitor.look_until(lambda: plain(visitor.page.caption) == written[-1], 50), visitor.said
 
 
-@pytest.mark.ci
 @pytest.mark.parametrize("seconds", [1, 20])
-@pytest.mark.parametrize(("control", "first"), [("branch.startOver", 1), ("hands.undo", 2)])
+@pytest.mark.parametrize(("control", "first"), sampled([("branch.startOver", 1), ("hands.undo", 2)], 1))
 def test_a_slow_page_skips_no_sentence(control: str, first: int, seconds: int, browser: Browser) -> None:
     """The room runs on until the page holds its clock. In 20 seconds it has passed the last sentence."""
     claim = claims()["2pc-blocking"]
@@ -146,7 +135,6 @@ def test_a_slow_page_skips_no_sentence(control: str, first: int, seconds: int, b
     assert list(map(plain, visitor.said)) == list(map(plain, sentences_of(claim)[first - 1 :]))
 
 
-@pytest.mark.ci
 def test_a_follower_reads_each_sentence_from_the_start_of_its_step(browser: Browser) -> None:
     claim = claims()["2pc-blocking"]
     driver, read = visitor_of(claim, browser), set()
@@ -160,7 +148,6 @@ def test_a_follower_reads_each_sentence_from_the_start_of_its_step(browser: Brow
     assert read == set(enumerate(map(plain, sentences_of(claim)), 1))
 
 
-@pytest.mark.ci
 def test_a_page_that_comes_after_the_last_sentence_does_not_tell_the_claim_again(browser: Browser) -> None:
     """This claim is so short that its room would pass for a scenario that has just begun."""
     claim = claims()["2pc-blocking"]
@@ -172,7 +159,6 @@ def test_a_page_that_comes_after_the_last_sentence_does_not_tell_the_claim_again
     assert plain(sentences_of(claim)[0]) not in map(plain, visitor.said)
 
 
-@pytest.mark.ci
 def test_a_latecomer_sees_that_a_claim_has_been_changed(browser: Browser) -> None:
     """Its page says what the crash has led to, and does not introduce a script that has ended."""
     claim = claims()["2pc-blocking"]

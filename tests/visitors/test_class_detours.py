@@ -2,6 +2,7 @@
 
 import asyncio
 from contextlib import ExitStack
+from itertools import product
 
 import pytest
 
@@ -11,7 +12,7 @@ from tests.visitors.class_tabs import ClassWorld
 from tests.visitors.visitors import browsing
 
 LESSONS = ["raft-election", "two-phases", "paxos-safe", "zab-election"]
-MOVES = 20
+MOVES, FEW_MOVES = 20, 6
 MAX_PRESSES = 16
 """A story has at most eight sentences, and its prediction takes up to four presses."""
 
@@ -23,9 +24,9 @@ class Schedule:
     def __init__(self, world):
         self.world, self.rng = world, world.rng
 
-    def run(self):
+    def run(self, moves):
         self.settle()
-        for _ in range(MOVES):
+        for _ in range(moves):
             if not self.world.wall.sight.is_detour:
                 self.begin_detour()
             self.rng.choice([self.press, self.press, self.disturb, self.disturb, self.back_and_forth])()
@@ -99,19 +100,17 @@ class StudentSchedule(Schedule):
         self.world.require(self.world.server.room.tree.current.story.is_class, "no desk leads the story")
 
 
-@pytest.mark.ci
-@pytest.mark.parametrize("seed", sampled(range(3), [0]))
+@pytest.mark.parametrize(("seed", "moves"), sampled([(0, FEW_MOVES), *product(range(3), [MOVES])], 1))
 @pytest.mark.parametrize("lesson", sampled(LESSONS, LESSONS[:1]))
-def test_the_laws_of_a_lecture_hold_in_detours(lesson, seed):
+def test_the_laws_of_a_lecture_hold_in_detours(lesson, seed, moves):
     with ExitStack() as stack, asyncio.Runner() as runner:
         browsers = [stack.enter_context(browsing("class-tab.js")) for _ in range(3)]
-        Schedule(ClassWorld(lesson, seed, runner, browsers)).run()
+        Schedule(ClassWorld(lesson, seed, runner, browsers)).run(moves)
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("seed", sampled(range(2), [0]))
+@pytest.mark.parametrize(("seed", "moves"), sampled([(1, FEW_MOVES), *product(range(2), [MOVES])], 1))
 @pytest.mark.parametrize("lesson", sampled(LESSONS, LESSONS[:1]))
-def test_they_hold_when_a_student_drives(lesson, seed):
+def test_they_hold_when_a_student_drives(lesson, seed, moves):
     with ExitStack() as stack, asyncio.Runner() as runner:
         phone, *browsers = [stack.enter_context(browsing("class-tab.js")) for _ in range(4)]
-        StudentSchedule(ClassWorld(lesson, seed, runner, browsers), phone).run()
+        StudentSchedule(ClassWorld(lesson, seed, runner, browsers), phone).run(moves)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator
 
 import pytest
 
@@ -11,18 +10,12 @@ from app.rooms import wire
 from app.sim.previews import first_room
 from tests.rooms.people import join, make_room
 from tests.sweeping import sampled
-from tests.visitors.visitors import Browser, Control, Visitor, browsing
+from tests.visitors.visitors import Browser, Control, Visitor
 
 SPEED, BEGINNING = 0.5, 3
 """The room is quick, and stops after so many seconds on the wall."""
 MOVES = ("time", "story", "branch")
 """Of these a change of the moment is an effect. Every command changes it."""
-
-
-@pytest.fixture(scope="module")
-def browser() -> Iterator[Browser]:
-    with browsing() as running:
-        yield running
 
 
 @pytest.mark.parametrize(

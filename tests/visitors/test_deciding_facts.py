@@ -1,25 +1,15 @@
 """The fact that decides a story is on the ring."""
 
 import re
-from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-import pytest
-
 from tests.visitors.arranger import Arranger
 from tests.visitors.sequences import Experimenter
-from tests.visitors.test_stories import arrive
-from tests.visitors.visitors import Browser, browsing
+from tests.visitors.visitors import Browser
+from tests.visitors.watching import arrive
 
-pytestmark = pytest.mark.ci
 Shot = dict[str, Any]
-
-
-@pytest.fixture(scope="module")
-def browser() -> Iterator[Browser]:
-    with browsing() as running:
-        yield running
 
 
 def rests(it: Arranger, action: Any = ("time.go", None)) -> list[Shot]:

@@ -3,17 +3,8 @@
 import pytest
 
 from tests.sweeping import sampled
-from tests.visitors.test_settling import after, check, live
-from tests.visitors.test_stories import watch_until
-from tests.visitors.visitors import browsing
-
-pytestmark = pytest.mark.ci
-
-
-@pytest.fixture(scope="module")
-def browser():
-    with browsing() as running:
-        yield running
+from tests.visitors.settling import after, check, live
+from tests.visitors.watching import watch_until
 
 
 def interrupt_write(it):
@@ -48,7 +39,9 @@ def test_the_live_room_has_that_button(browser):
 
 @pytest.mark.parametrize(
     ("fault", "beat"),
-    [("crash-leader", "beat.copies"), ("cut", "beat.copies"), ("crash-leader", "conclusion.committed")],
+    sampled(
+        [("crash-leader", "beat.copies"), ("cut", "beat.copies"), ("crash-leader", "conclusion.committed")], 1
+    ),
 )
 def test_an_election_is_brief_when_the_leader_is_hit_in_mid_write(browser, fault, beat):
     it = live(browser, "raft")

@@ -2,26 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
 import pytest
 
-from tests.judge.test_hands import live_room
+from tests.sweeping import sampled
 from tests.visitors.promises import check
-from tests.visitors.visitors import FRAME, Browser, Visitor, browsing
+from tests.visitors.visitors import FRAME, Browser, Visitor
 from tests.visitors.walk import press
-
-
-@pytest.fixture(scope="module")
-def browser() -> Iterator[Browser]:
-    with browsing() as running:
-        yield running
-
-
-def arrive(browser: Browser, service: str) -> Visitor:
-    visitor = Visitor(live_room(), browser, service)
-    visitor.look_for(3)
-    return visitor
+from tests.visitors.watching import arrive
 
 
 def watch_board(visitor: Visitor, browser: Browser, seconds: float) -> set[tuple[str, str]]:
@@ -35,8 +22,7 @@ def watch_board(visitor: Visitor, browser: Browser, seconds: float) -> set[tuple
     return seen
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(("service", "seconds"), [("2pc", 3), ("2pc", 12), ("3pc", 3)])
+@pytest.mark.parametrize(("service", "seconds"), sampled([("2pc", 3), ("2pc", 12), ("3pc", 3)], 1))
 def test_the_board_stays_with_the_transfer_in_doubt(browser: Browser, service: str, seconds: int) -> None:
     """The coordinator repeats its previous decision, and the client's retry begins another transfer."""
     visitor = arrive(browser, service)
@@ -63,7 +49,7 @@ def test_a_journey_is_whole_where_the_client_uses_other_services_too(browser: Br
     assert stages >= {"asks", "proposes", "logs", "acks", "commits", "answered"}
 
 
-@pytest.mark.parametrize("node", ["n1", "n3"])
+@pytest.mark.parametrize("node", sampled(["n1", "n3"], ["n3"]))
 def test_a_slow_replica_misses_every_write(browser: Browser, node: str) -> None:
     visitor = arrive(browser, "quorum")
     visitor.look_until(lambda: visitor.page.time > 700_000)  # the room begins with a write of its own

@@ -5,25 +5,13 @@ import pytest
 from app.rooms import wire
 from app.sim.errors import Refused
 from tests.judge.runs import LIVE
-from tests.judge.test_hands import live_room
 from tests.sweeping import sampled
-from tests.visitors.arranger import Arranger
+from tests.visitors.arranger import Arranger, asking
+from tests.visitors.rooms import live_room, room_that_retries
 from tests.visitors.sequences import Experimenter, standing
-from tests.visitors.test_arranging import asking
-from tests.visitors.test_stories import arrive, room_that_retries
-from tests.visitors.visitors import Visitor, browsing
-
-pytestmark = pytest.mark.ci
-
-
-@pytest.fixture(scope="module")
-def browser():
-    with browsing() as running:
-        yield running
-
-
-def shown_branch(it: Experimenter):
-    return it.visitor.room.audience.branch_shown_to(it.visitor.viewer)
+from tests.visitors.settling import shown_branch
+from tests.visitors.visitors import Visitor
+from tests.visitors.watching import arrive
 
 
 def crashed(it: Experimenter) -> list[str]:
@@ -76,7 +64,7 @@ def test_an_arrangement_returns_as_marks_without_its_request(browser):
 
 
 @pytest.mark.parametrize("control", ["branch.startOver", "page.compareOwn"])
-@pytest.mark.parametrize("place", ["shared", "own copy", "own room"])
+@pytest.mark.parametrize("place", sampled(["shared", "own copy", "own room"], ["own room"]))
 def test_a_fresh_cluster_is_undone_with_the_actions_before_it(browser, place, control):
     room = live_room()
     if place == "own room":
@@ -108,7 +96,7 @@ def test_back_goes_through_all_actions_and_next_returns(browser):
     assert (back, it.ask("tab")) == (said[-2::-1], ["raft"])
     while len(on) < len(back):
         it.run("story.go")
-        it.visitor.look_until(lambda: it.ask("waits") or it.ask("isAtRest"), 30)
+        it.visitor.look_until(lambda: it.visitor.page.waits or it.ask("isAtRest"), 30)
         on = list(dict.fromkeys([*on, it.visitor.page.caption]))
         assert it.visitor.seconds < 300, on
     assert (on, it.ask("tab"), shown_branch(it)) == (said[1:], ["2pc"], branch)

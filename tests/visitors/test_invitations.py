@@ -3,61 +3,34 @@ after what the room plays by itself."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from itertools import pairwise
+from itertools import pairwise, product
 from random import Random
 
 import pytest
 
-from app.resources import SCENARIOS
-from app.rooms.metrics import Metrics
-from app.rooms.record import Record
 from app.rooms.room import Room
-from app.settings import Settings
 from app.sim.config import ClusterConfig
 from app.sim.errors import Refused
 from app.sim.events import Sent
 from app.sim.previews import first_room
-from app.sim.scenario import read_file
-from app.sim.timeline import Timeline
 from protocols.registry import PROTOCOLS
 from tests.judge.runs import LIVE
-from tests.rooms.people import TOKEN, make_room
+from tests.rooms.people import make_room
 from tests.sweeping import sampled
+from tests.visitors.inviting import SETTLED, enter, follow_all, press_at_random, settled_visitor
 from tests.visitors.promises import LEADING, check
-from tests.visitors.visitors import Browser, Visitor, browsing
-from tests.visitors.walk import possible, press, press_any, walk
+from tests.visitors.visitors import Browser, Visitor
+from tests.visitors.walk import possible, press
 
 VISITORS = 10
 SEEDS = 4
-COME_THEMSELVES = (1, 2, VISITORS)
-"""The others do what the one before did, which is given as commands."""
 SILENCE, ACT = 61, 3
 """Seconds on the wall after which a room plays by itself, and after which it is in the midst of that."""
 WORK_STEADILY = ("raft", "quorum")
 """Protocols of the room that is always there which need no play."""
-SETTLED = 1_500_000
-"""Virtual microseconds after which most protocols have a leader."""
 BETWEEN = 150_000
 """Virtual microseconds between two commands."""
-
-
-@pytest.fixture(scope="module")
-def browser() -> Iterator[Browser]:
-    with browsing() as running:
-        yield running
-
-
-def enter(service: str) -> Room:
-    """The room in which most people meet the protocol: the one that is always there, or its first."""
-    if service not in LIVE:
-        return make_room(first_room(service))
-    settings = Settings()
-    line = Timeline(read_file(SCENARIOS / "live.toml").config)
-    return Room(
-        Record.begin("live", {}, line, TOKEN, settings.max_branches), settings, Metrics(), TOKEN, True
-    )
 
 
 def journal(room: Room) -> list[str]:
@@ -85,20 +58,15 @@ def watch_play(visitor: Visitor) -> None:
     visitor.look_for(ACT)
 
 
-def follow_all(visitor: Visitor) -> None:
-    """Press every button that is offered, and see what it is for."""
-    followed = walk(visitor)
-    for pressed in followed:
-        check(pressed)
-    assert len({it.name for it in followed}) >= 4, "most buttons were never offered"
-
-
-@pytest.mark.parametrize("service", sampled(PROTOCOLS, ["raft"]))
-def test_every_invitation_works_for_every_visitor(browser: Browser, service: str) -> None:
+@pytest.mark.parametrize(
+    ("service", "visitors"), sampled(product(PROTOCOLS, (1, 3, VISITORS)), [("raft", 1), ("saga", 3)])
+)
+def test_every_invitation_works_for_every_visitor(browser: Browser, service: str, visitors: int) -> None:
+    """The first two and the last come themselves. The others only repeat the commands."""
     room = enter(service)
     commands: list[str] = []
-    for number in range(1, VISITORS + 1):
-        if number not in COME_THEMSELVES:
+    for number in range(1, visitors + 1):
+        if number not in (1, 2, visitors):
             repeat(room, commands)
             continue
         visitor = Visitor(room, browser, service, background=True)
@@ -109,32 +77,16 @@ def test_every_invitation_works_for_every_visitor(browser: Browser, service: str
         visitor.leave()
 
 
-def press_at_random(visitor: Visitor, rng: Random, tabs: Sequence[str], presses: int) -> None:
-    """Press buttons in any order and on any tab. Now and then, do not wait for what comes of one."""
-    for _ in range(presses):
-        if rng.random() < 0.4:
-            visitor.turn_to(rng.choice(tabs))
-        if rng.random() < 0.25 and (labels := list(possible(visitor))):
-            visitor.look(rng.choice(labels))
-            visitor.look_for(rng.uniform(0, 2))
-            visitor.turn_to(rng.choice(tabs))
-        visitor.look_for(rng.choice((0, 0, 3, 8)))
-        if pressed := press_any(visitor, rng):
-            check(pressed)
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("seed", range(SEEDS))
-def test_any_press_on_any_tab_of_the_live_room_ends_in_a_true_conclusion(browser: Browser, seed: int) -> None:
+@pytest.mark.parametrize(("seed", "presses"), sampled([(0, 6), *product(range(SEEDS), [40])], 1))
+def test_any_press_on_any_tab_of_the_live_room_ends_in_a_true_conclusion(browser, seed, presses):
     visitor = Visitor(enter("raft"), browser, LIVE[seed % len(LIVE)], background=seed % 2 == 1)
-    press_at_random(visitor, Random(seed), LIVE, 40)
+    press_at_random(visitor, Random(seed), LIVE, presses)
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("service", sampled(PROTOCOLS, ["2pc"]))
-def test_any_press_in_a_protocols_own_room_ends_in_a_true_conclusion(browser: Browser, service: str) -> None:
+@pytest.mark.parametrize(("service", "presses"), sampled([("2pc", 6), *product(PROTOCOLS, [25])], 1))
+def test_any_press_in_a_protocols_own_room_ends_in_a_true_conclusion(browser, service, presses):
     visitor = Visitor(make_room(first_room(service)), browser, service)
-    press_at_random(visitor, Random(service), [service], 25)
+    press_at_random(visitor, Random(service), [service], presses)
 
 
 @pytest.mark.parametrize("service", sampled(["raft", "2pc"], 1))
@@ -162,15 +114,15 @@ def test_a_failed_write_is_followed_by_the_read_that_returns_it(browser: Browser
     assert "a replica stored the value" in press(visitor, "Read it").caption
 
 
-@pytest.mark.slow
-def test_paxos_is_never_asked_for_the_value_that_it_has_chosen(browser: Browser) -> None:
+@pytest.mark.parametrize(("duels", "tries"), sampled([(2, 2), (3, 4)], 1))
+def test_paxos_is_never_asked_for_the_value_that_it_has_chosen(browser, duels, tries):
     visitor = Visitor(make_room(first_room("paxos")), browser, "paxos")
     visitor.look_for(1)
-    for number in range(3):
+    for number in range(duels):
         duel = press(visitor, "Let two propose")
         check(duel)
         assert number == 0 or "new Paxos instance" in duel.caption
-        for _ in range(4):
+        for _ in range(tries):
             [said] = press(visitor, "Try to change it").conclusion
             assert said["key"] == "conclusion.paxos.other"
     assert "received reports a value" in " ".join(press(visitor, "Propose in a new instance").said)
@@ -253,17 +205,9 @@ def test_no_button_is_silent_in_a_room_that_stands_still(
     assert drives == (line.journal != [])
 
 
-def settled_visitor(browser: Browser, service: str, seed: int = 7, **story: object) -> Visitor:
-    room = make_room(ClusterConfig(services=[service], seed=seed))
-    room.tree.current.timeline.advance(SETTLED)
-    visitor = Visitor(room, browser, service, **story)
-    visitor.look_for(0.5)
-    return visitor
-
-
 @pytest.mark.parametrize(
     ("service", "result"),
-    [("raft", "leads"), ("multi-paxos", "leads"), ("zab", "gave-up"), ("zookeeper", "gave-up")],
+    sampled([("raft", "leads"), ("multi-paxos", "leads"), ("zab", "gave-up"), ("zookeeper", "gave-up")], 2),
 )
 def test_in_a_partition_the_old_leader_can_be_asked_and_commits_nothing(
     browser: Browser, service: str, result: str

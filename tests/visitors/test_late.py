@@ -2,20 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
 import pytest
 
 from app.sim.config import ClusterConfig
 from tests.rooms.people import make_room
 from tests.sweeping import sampled
-from tests.visitors.visitors import Browser, Visitor, browsing
-
-
-@pytest.fixture(scope="module")
-def browser() -> Iterator[Browser]:
-    with browsing() as running:
-        yield running
+from tests.visitors.visitors import Browser, Visitor
 
 
 def notices_of_a_press(visitor: Visitor, label: str, seconds: float) -> list[str]:

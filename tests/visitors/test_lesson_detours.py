@@ -2,16 +2,7 @@
 
 import pytest
 
-from tests.visitors.test_try_it import accept, try_it
-from tests.visitors.visitors import browsing
-
-pytestmark = pytest.mark.slow
-
-
-@pytest.fixture(scope="module")
-def browser():
-    with browsing() as running:
-        yield running
+from tests.visitors.try_it import accept, try_it
 
 
 def said_after(browser, moment, actions):

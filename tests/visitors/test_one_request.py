@@ -4,18 +4,8 @@ import pytest
 
 from tests.judge.runs import LIVE
 from tests.sweeping import sampled
-from tests.visitors.test_outcomes import interrupt, request
-from tests.visitors.test_settling import live
-from tests.visitors.test_stories import stop_time
-from tests.visitors.visitors import browsing
-
-pytestmark = pytest.mark.ci
-
-
-@pytest.fixture(scope="module")
-def browser():
-    with browsing() as running:
-        yield running
+from tests.visitors.settling import interrupt, live, request
+from tests.visitors.watching import stop_time
 
 
 def has_queued(it):

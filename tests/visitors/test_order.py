@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from itertools import product
 from random import Random
 
@@ -11,16 +10,10 @@ import pytest
 from tests.judge.runs import LIVE
 from tests.sweeping import sampled
 from tests.visitors.sequences import Experimenter
-from tests.visitors.test_settling import after, live
-from tests.visitors.test_stories import stop_time, watch_until
-from tests.visitors.test_tree import arrive, button, story, write_until
-from tests.visitors.visitors import Browser, Visitor, browsing
-
-
-@pytest.fixture(scope="module")
-def browser() -> Iterator[Browser]:
-    with browsing() as running:
-        yield running
+from tests.visitors.settling import after, live
+from tests.visitors.tree import arrive, button, story, write_until
+from tests.visitors.visitors import Browser, Visitor
+from tests.visitors.watching import stop_time, watch_until
 
 
 def hurry(it: Experimenter, seed: int, actions: int = 12) -> None:
@@ -70,7 +63,6 @@ def test_each_answer_is_told_once_and_for_its_request(browser, service, first, b
     check(browser, it.visitor)
 
 
-@pytest.mark.ci
 def test_a_request_that_has_waited_for_a_repair_gets_its_answer(browser: Browser) -> None:
     it = after(browser, "zookeeper", ["crash n1", "crash n2", 1_000_000])
     it.do(next(iter(it.visitor.page.names.values())))
@@ -78,7 +70,6 @@ def test_a_request_that_has_waited_for_a_repair_gets_its_answer(browser: Browser
     assert "conclusion.zookeeper.created" in it.beats
 
 
-@pytest.mark.ci
 def test_a_last_sentence_stays_in_a_quiet_room_until_its_tab_is_left(browser: Browser) -> None:
     it = live(browser, "raft")
     it.do("write")
@@ -90,7 +81,6 @@ def test_a_last_sentence_stays_in_a_quiet_room_until_its_tab_is_left(browser: Br
     assert not it.visitor.page.beat
 
 
-@pytest.mark.ci
 def test_the_tree_does_not_open_on_old_news(browser: Browser) -> None:
     it = live(browser, "raft")
     it.do(("node.crash", "n4"))
@@ -103,7 +93,6 @@ def test_the_tree_does_not_open_on_old_news(browser: Browser) -> None:
     assert "n4" not in visitor.page.caption
 
 
-@pytest.mark.slow
 def test_no_retry_is_told_after_the_answer_has_left(browser: Browser) -> None:
     slow = ["link n1 -> c1 delay 150ms", "link n2 -> c1 delay 150ms", "link n3 -> c1 delay 150ms"]
     it = after(
@@ -115,7 +104,6 @@ def test_no_retry_is_told_after_the_answer_has_left(browser: Browser) -> None:
     assert "beat.ask.again" not in it.beats
 
 
-@pytest.mark.slow
 def test_a_repeated_story_keeps_the_expiry_that_passes_the_lock_on(browser: Browser) -> None:
     visitor = arrive(browser)
     browser.draw(ask="misplaced")
@@ -124,7 +112,6 @@ def test_a_repeated_story_keeps_the_expiry_that_passes_the_lock_on(browser: Brow
     check(browser, visitor)
 
 
-@pytest.mark.slow
 def test_a_write_that_a_new_leader_commits_follows_its_election(browser: Browser) -> None:
     visitor = arrive(browser)
     story(visitor, button("setting"))
@@ -134,7 +121,6 @@ def test_a_write_that_a_new_leader_commits_follows_its_election(browser: Browser
     assert told.index("elected.commits") < told.index("set")
 
 
-@pytest.mark.slow
 def test_a_broken_law_is_not_told_again_after_its_story(browser: Browser) -> None:
     it = after(browser, "3pc", [], nodes=4)
     it.do("cut-at-precommit")
@@ -142,7 +128,6 @@ def test_a_broken_law_is_not_told_again_after_its_story(browser: Browser) -> Non
     assert sum("law is broken" in said for said in it.visitor.said) == 1
 
 
-@pytest.mark.slow
 def test_the_end_of_an_older_transfer_does_not_pass_for_ones_own(browser: Browser) -> None:
     blocked = ["crash n1 before save", "request c2 transfer 1000", 1_000_000]
     it = after(browser, "2pc", blocked, options={"client": {"timeout": "60s"}})

@@ -6,14 +6,11 @@ import pytest
 
 from app.rooms import wire
 from app.sim.errors import Refused
-from tests.judge.test_hands import live_room
-from tests.visitors.arranger import Arranger
-from tests.visitors.test_arranging import asking
-from tests.visitors.test_stories import room_that_retries
-from tests.visitors.visitors import Browser, browsing
+from tests.sweeping import sampled, split
+from tests.visitors.arranger import Arranger, asking
+from tests.visitors.rooms import live_room, room_that_retries
+from tests.visitors.visitors import Browser
 from tests.visitors.what_ifs import CARRIERS, arranged
-
-pytestmark = pytest.mark.ci
 
 OTHER_ENDING = ("hands.other-ending", None)
 BOTH_ENDINGS = (
@@ -22,12 +19,6 @@ BOTH_ENDINGS = (
     ["forced.overlap", "forced.unseen", "race.open"],
     ["forced.overlap", "forced.unseen", "race.kept"],  # Multi-Paxos offers one more after a rival has won
 )
-
-
-@pytest.fixture(scope="module")
-def browser():
-    with browsing() as running:
-        yield running
 
 
 def offer(it: Arranger) -> str:
@@ -49,25 +40,27 @@ def all_endings(it: Arranger) -> list[str]:
     return [key.removeprefix("conclusion.answer.") for key in endings]
 
 
-@pytest.mark.parametrize("service", CARRIERS)
-def test_a_write_on_one_other_server_gets_both_endings(browser, service):
-    endings = all_endings(arranged(browser, service, reached=1))
-    assert sorted(endings) in BOTH_ENDINGS
+@pytest.mark.parametrize("service", sampled(CARRIERS, ["raft", "paxos"]))
+def test_a_write_on_one_other_server_gets_both_endings_and_undo_brings_back_its_marks(browser, service):
+    it = arranged(browser, service, reached=1)
+    own = marks_of(it)
+    assert sorted(all_endings(it)) in BOTH_ENDINGS
+    it.run("hands.undo")
+    assert marks_of(it) == own
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("service", CARRIERS)
+@pytest.mark.parametrize("service", sampled(CARRIERS, ["zab"]))
 def test_a_safe_write_survives_again(browser, service):
     assert all_endings(arranged(browser, service, reached=2)) == ["overlap", "overlap"]
 
 
-@pytest.mark.parametrize("service", ["raft", "paxos"])
+@pytest.mark.parametrize("service", sampled(["raft", "paxos"], ["paxos"]))
 def test_a_write_that_reaches_no_other_server_has_one_ending(browser, service):
     [ending] = all_endings(arranged(browser, service, reached=0))
     assert ending.startswith("unseen")
 
 
-@pytest.mark.parametrize("service", CARRIERS)
+@pytest.mark.parametrize("service", sampled(CARRIERS, ["multi-paxos"]))
 @pytest.mark.parametrize(("reached", "key"), [(1, "undecided"), (2, "undecided.stored")])
 def test_without_a_majority_the_story_ends_on_its_write(browser, service, reached, key):
     it = arranged(browser, service, reached)
@@ -101,7 +94,6 @@ def reaching_one(browser: Browser) -> Arranger:
     return it
 
 
-@pytest.mark.slow
 def test_an_other_ending_after_a_cut_tells_the_whole_experiment(browser):
     it = reaching_one(browser)
     it.run("time.go")
@@ -116,7 +108,6 @@ def test_an_other_ending_after_a_cut_tells_the_whole_experiment(browser):
     assert any(text.startswith(f"{leader} is cut off, and nobody hears") for text in it.visitor.said[said:])
 
 
-@pytest.mark.slow
 def test_a_leader_that_nobody_hears_leaves_a_race_with_another_ending(browser):
     it = reaching_one(browser)
     it.run("node.silence", it.servers[0])
@@ -205,15 +196,6 @@ def marks_of(it: Arranger) -> tuple[wire.Mark, ...]:
     return it.visitor.room.tree.current.arrangement or ()
 
 
-@pytest.mark.parametrize("service", ["raft", "paxos"])
-def test_undo_of_an_other_ending_brings_back_exactly_the_visitors_marks(browser, service):
-    it = arranged(browser, service, reached=1)
-    own = marks_of(it)
-    assert len(all_endings(it)) > 1
-    it.run("hands.undo")
-    assert marks_of(it) == own
-
-
 def test_undo_of_an_other_ending_brings_back_no_marks_after_an_action_that_had_none(browser):
     it = Arranger(browser, "raft")
     it.begin(next(iter(it.visitor.page.names.values())))
@@ -242,7 +224,10 @@ def test_quick_presses_of_next_do_not_pass_the_answer_before_a_retry(browser):
 
 @pytest.mark.parametrize(
     ("service", "button"),
-    [("raft", "interrupt-write"), ("multi-paxos", "interrupt-write"), ("paxos", "interrupt-proposal")],
+    sampled(
+        [("raft", "interrupt-write"), ("multi-paxos", "interrupt-write"), ("paxos", "interrupt-proposal")],
+        [("multi-paxos", "interrupt-write")],
+    ),
 )
 def test_a_large_button_leads_to_both_endings(browser, service, button):
     it = Arranger(browser, service)
@@ -260,12 +245,16 @@ def test_a_large_button_leads_to_both_endings(browser, service, button):
 
 
 def test_a_write_is_named_although_a_heartbeat_is_lost_with_it(browser):
-    it = Arranger(browser, "raft")
-    it.run("story.speed", "read")
-    it.visitor.look_for(0.7)
-    it.do("interrupt-write")
-    lost = [e for e in it.line.events(1, it.line.head) if (e.kind, e.service) == ("drop", "raft")]
-    assert sum(e.body[1] == "command" for e in lost) > 3, "no heartbeat was in flight"
+    for seconds in (1, 0.4, 1.3, 1.6, 1.9, 2.2):
+        it = Arranger(browser, "raft")
+        it.run("story.speed", "read")
+        it.visitor.look_for(seconds)
+        it.do("interrupt-write")
+        lost = [e for e in it.line.events(1, it.line.head) if (e.kind, e.service) == ("drop", "raft")]
+        if sum(e.body[1] == "command" for e in lost) > 3:
+            break
+    else:
+        pytest.fail("no heartbeat was in flight")
     assert it.ask("title").startswith("What if “store x=8” reaches only")
 
 
@@ -282,7 +271,9 @@ def test_the_other_ending_of_a_large_button_has_its_title(browser):
 
 @pytest.mark.parametrize(
     ("service", "repair"),
-    [("raft", "node.hear"), ("zookeeper", "heal"), ("multi-paxos", "heal"), ("paxos", "node.hear")],
+    sampled(
+        [("raft", "node.hear"), ("zookeeper", "heal"), ("multi-paxos", "heal"), ("paxos", "node.hear")], 2
+    ),
 )
 def test_a_server_that_nobody_hears_is_heard_again(browser, service, repair):
     it = Arranger(browser, service)
@@ -316,9 +307,9 @@ def test_a_copy_is_refused_what_the_room_would_be(browser, later, commands):
         room.ask(it.visitor.viewer, wire.Ahead(1, ("raft",), 1_000, at=at, commands=commands))
 
 
-@pytest.mark.slow
-def test_a_rival_does_not_overtake_the_value_that_it_is_to_meet(browser):
-    for seed in range(8):
+@pytest.mark.parametrize("seeds", split(range(8), 1))
+def test_a_rival_does_not_overtake_the_value_that_it_is_to_meet(browser, seeds):
+    for seed in seeds:
         it = Arranger(browser, "paxos", room=live_room(seed=seed))
         it.run("story.speed", "double")
         it.do("interrupt-proposal")
@@ -326,7 +317,7 @@ def test_a_rival_does_not_overtake_the_value_that_it_is_to_meet(browser):
         while offer(it) and len(endings) < 4:
             it.do(OTHER_ENDING)
             endings.append(it.beats[-1])
-        assert sorted(endings) == [f"conclusion.answer.{key}" for key in BOTH_ENDINGS[-1]], seed
+        assert sorted(endings) == [f"conclusion.answer.{key}" for key in BOTH_ENDINGS[2]], seed
         assert not any("All nodes agree" in sentence for sentence in it.visitor.said), "of the moment between"
         assert "delay" not in it.ask("title")
         assert it.visitor.untrue == {}

@@ -2,31 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
 import pytest
 
+from tests.sweeping import sampled
+from tests.visitors.rooms import room_that_retries
 from tests.visitors.sequences import Experimenter
-from tests.visitors.test_settling import after, live
-from tests.visitors.test_stories import room_that_retries, stop_time, watch_until
-from tests.visitors.test_tree import arrive, button, story, write_until
-from tests.visitors.test_try_it import accept, try_it
-from tests.visitors.visitors import Browser, browsing
-
-
-@pytest.fixture(scope="module")
-def browser() -> Iterator[Browser]:
-    with browsing() as running:
-        yield running
-
-
-def request(it: Experimenter) -> str:
-    return next(iter(it.visitor.page.names.values()))
-
-
-def interrupt(it: Experimenter, beat: str) -> None:
-    it.begin(request(it))
-    watch_until(it.visitor, beat)
+from tests.visitors.settling import after, interrupt, live, request
+from tests.visitors.tree import arrive, button, story, write_until
+from tests.visitors.try_it import accept, try_it
+from tests.visitors.visitors import Browser
+from tests.visitors.watching import stop_time, watch_until
 
 
 def check(it: Experimenter, *keys: str) -> None:
@@ -34,7 +19,6 @@ def check(it: Experimenter, *keys: str) -> None:
     assert it.visitor.untrue == {}
 
 
-@pytest.mark.ci
 def test_each_queued_request_is_named_with_its_result(browser: Browser) -> None:
     it = after(browser, "raft", ["request c1 put a 1", "request c1 get a"])
     it.do(request(it))
@@ -42,14 +26,12 @@ def test_each_queued_request_is_named_with_its_result(browser: Browser) -> None:
     assert any("a=1" in said for said in it.visitor.said)
 
 
-@pytest.mark.slow
 def test_a_time_out_is_not_called_a_failure(browser: Browser) -> None:
     it = after(browser, "quorum", ["request c1 put x 1 at n1", 30_000, "crash n1"])
     it.do("read")
     check(it, "beat.earlier.unanswered")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("crashes", "key"), [(False, "beat.earlier.ended"), (True, "beat.earlier.unanswered")]
 )
@@ -63,7 +45,6 @@ def test_the_first_of_two_creates_is_told(browser: Browser, crashes: bool, key: 
     check(it, key)
 
 
-@pytest.mark.slow
 def test_a_retry_beside_the_blocked_transfer_is_told(browser: Browser) -> None:
     it = live(browser, "2pc", room_that_retries())
     it.do("crash-after-votes")
@@ -71,7 +52,6 @@ def test_a_retry_beside_the_blocked_transfer_is_told(browser: Browser) -> None:
     check(it, "beat.commit.retry", "beat.earlier.transfer")
 
 
-@pytest.mark.slow
 def test_a_press_that_skips_ahead_tells_what_has_finished(browser: Browser) -> None:
     it = live(browser, "2pc")
     interrupt(it, "commit.prepare")
@@ -79,7 +59,6 @@ def test_a_press_that_skips_ahead_tells_what_has_finished(browser: Browser) -> N
     check(it, "conclusion.commit.committed", "beat.commit.ask", "conclusion.commit.committed")
 
 
-@pytest.mark.slow
 def test_a_skipped_retry_does_not_pass_for_the_first_attempt(browser: Browser) -> None:
     it = live(browser, "2pc", room_that_retries())
     interrupt(it, "commit.prepare")
@@ -90,7 +69,6 @@ def test_a_skipped_retry_does_not_pass_for_the_first_attempt(browser: Browser) -
     check(it, "conclusion.answer.logged.abort", "beat.commit.ask")
 
 
-@pytest.mark.slow
 def test_a_straggler_is_told_once(browser: Browser) -> None:
     it = live(browser, "raft")
     leader = it.servers[0]
@@ -102,7 +80,6 @@ def test_a_straggler_is_told_once(browser: Browser) -> None:
     assert "beat.straggler.crashed" not in it.beats
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("message", "is_lost"), [("Call", True), ("Proposal", False)])
 def test_the_tree_says_whether_an_unanswered_write_took_effect(browser, message, is_lost) -> None:
     visitor = arrive(browser)
@@ -113,7 +90,6 @@ def test_the_tree_says_whether_an_unanswered_write_took_effect(browser, message,
     assert ("lost.dropped" in told, "set" in told) == (is_lost, not is_lost)
 
 
-@pytest.mark.slow
 def test_a_read_whose_answer_is_on_its_way_gets_its_value_told(browser: Browser) -> None:
     it = live(browser, "quorum")
     it.begin("read")
@@ -123,7 +99,6 @@ def test_a_read_whose_answer_is_on_its_way_gets_its_value_told(browser: Browser)
     check(it, "beat.earlier.answered")
 
 
-@pytest.mark.slow
 def test_a_commit_without_an_answer_is_told_after_a_further_fault(browser: Browser) -> None:
     it = live(browser, "3pc", room_that_retries())
     it.begin("crash-after-precommit")
@@ -133,7 +108,6 @@ def test_a_commit_without_an_answer_is_told_after_a_further_fault(browser: Brows
     check(it, "beat.commit.unreported")
 
 
-@pytest.mark.slow
 def test_a_repair_says_that_its_value_is_not_the_one_read(browser: Browser) -> None:
     it = after(
         browser,
@@ -153,7 +127,6 @@ def test_a_repair_says_that_its_value_is_not_the_one_read(browser: Browser) -> N
     check(it)
 
 
-@pytest.mark.slow
 def test_zab_discards_a_proposal_that_conflicts_with_nothing(browser: Browser) -> None:
     it = live(browser, "zookeeper")
     interrupt(it, "zookeeper.forwarded")
@@ -162,7 +135,6 @@ def test_zab_discards_a_proposal_that_conflicts_with_nothing(browser: Browser) -
     check(it, "beat.zab.truncates")
 
 
-@pytest.mark.slow
 def test_a_crash_at_a_disk_write_belongs_to_the_story(browser: Browser) -> None:
     armed = ["crash n1 after save", "request c1 transfer 5 at n1"]
     it = after(browser, "2pc", armed, disk={"latency": "6ms"}, options={"client": {"timeout": "60s"}})
@@ -171,14 +143,12 @@ def test_a_crash_at_a_disk_write_belongs_to_the_story(browser: Browser) -> None:
     assert "situation.transfer.without" not in it.beats
 
 
-@pytest.mark.slow
 def test_the_tree_names_a_client_that_is_cut_off(browser: Browser) -> None:
     visitor = arrive(browser)
     story(visitor, button("queue"))
     assert story(visitor, ("network.partition", [["c2"], ["n1", "n2", "n3"]])) == "cut.client expired"
 
 
-@pytest.mark.slow
 def test_ones_own_saga_is_told_beside_an_older_one(browser: Browser) -> None:
     it = after(browser, "saga", ["crash n3", "request c2 transfer 5", 200_000], nodes=4)
     it.do(request(it))
@@ -187,7 +157,6 @@ def test_ones_own_saga_is_told_beside_an_older_one(browser: Browser) -> None:
     assert "n1 has completed t2." in it.visitor.said
 
 
-@pytest.mark.slow
 def test_a_watch_is_set_again_between_two_notifications(browser: Browser) -> None:
     visitor = arrive(browser)
     story(visitor, button("setting"))
@@ -198,7 +167,6 @@ def test_a_watch_is_set_again_between_two_notifications(browser: Browser) -> Non
     assert story(visitor, button("change")).startswith("watches.again set")
 
 
-@pytest.mark.slow
 def test_a_commit_that_outlasts_a_restart_is_told_as_the_cause(browser: Browser) -> None:
     it = live(browser, "3pc")
     interrupt(it, "commit.commit.acked")
@@ -210,7 +178,6 @@ def test_a_commit_that_outlasts_a_restart_is_told_as_the_cause(browser: Browser)
     assert "beat.commit.asks" not in it.beats
 
 
-@pytest.mark.slow
 def test_a_watch_left_on_a_lagging_server_is_called_so(browser: Browser) -> None:
     visitor = arrive(browser)
     story(visitor, button("setting"))
@@ -222,7 +189,6 @@ def test_a_watch_left_on_a_lagging_server_is_called_so(browser: Browser) -> None
     assert any("set watches.stale" in kinds for kinds in told), told
 
 
-@pytest.mark.slow
 def test_a_read_that_is_lost_is_said_to_leave_no_watch(browser: Browser) -> None:
     visitor = arrive(browser)
     story(visitor, button("setting"))
@@ -231,7 +197,6 @@ def test_a_read_that_is_lost_is_said_to_leave_no_watch(browser: Browser) -> None
     assert "lost.watch" in story(visitor, ("node.click", "n1")).split()
 
 
-@pytest.mark.slow
 def test_a_create_behind_a_lost_one_is_answered_after_the_outage(browser: Browser) -> None:
     it = live(browser, "zookeeper")
     interrupt(it, "zookeeper.forwarded")
@@ -244,7 +209,6 @@ def test_a_create_behind_a_lost_one_is_answered_after_the_outage(browser: Browse
     check(it, "conclusion.zookeeper.created", "conclusion.answer.race.kept")
 
 
-@pytest.mark.slow
 def test_a_cut_off_leader_does_not_seem_to_commit_alone(browser: Browser) -> None:
     it = live(browser, "raft")
     interrupt(it, "conclusion.committed")
@@ -253,7 +217,6 @@ def test_a_cut_off_leader_does_not_seem_to_commit_alone(browser: Browser) -> Non
     assert "conclusion.committed" not in it.beats
 
 
-@pytest.mark.slow
 def test_acknowledgements_that_outlive_a_restart_are_drawn_after_it(browser: Browser) -> None:
     it = live(browser, "3pc")
     it.begin("crash-after-precommit")
@@ -266,7 +229,6 @@ def test_acknowledgements_that_outlive_a_restart_are_drawn_after_it(browser: Bro
     check(it, "beat.commit.commit.acked")
 
 
-@pytest.mark.slow
 def test_the_value_of_an_earlier_instance_is_not_called_the_chosen_one(browser: Browser) -> None:
     it = live(browser, "paxos")
     it.do("cut")
@@ -275,7 +237,6 @@ def test_the_value_of_an_earlier_instance_is_not_called_the_chosen_one(browser: 
     assert it.beats == ["beat.paxos.ask", "conclusion.paxos.earlier"]
 
 
-@pytest.mark.slow
 def test_an_election_that_a_crashed_server_wins_is_told(browser: Browser) -> None:
     it = live(browser, "zookeeper")
     it.begin("crash-leader")
@@ -284,7 +245,6 @@ def test_an_election_that_a_crashed_server_wins_is_told(browser: Browser) -> Non
     check(it, "beat.zab.in-vain", "beat.zab.better", "conclusion.elected.zab")
 
 
-@pytest.mark.slow
 def test_a_stale_server_that_is_made_to_stand_is_refused(browser: Browser) -> None:
     it = live(browser, "raft")
     stale = it.servers[1]
@@ -295,7 +255,6 @@ def test_a_stale_server_that_is_made_to_stand_is_refused(browser: Browser) -> No
     check(it, "beat.raft.refuses.shorter")
 
 
-@pytest.mark.slow
 def test_a_write_to_the_old_leader_is_followed_up_after_the_heal(browser: Browser) -> None:
     it = live(browser, "zookeeper")
     it.do(("network.partition", [["n4", "n5", "c1"], ["n1", "n2", "n3"]]))
@@ -304,14 +263,12 @@ def test_a_write_to_the_old_leader_is_followed_up_after_the_heal(browser: Browse
     check(it, "conclusion.zookeeper.created")
 
 
-@pytest.mark.ci
 def test_an_earlier_request_that_succeeds_by_a_retry_is_told(browser: Browser) -> None:
     it = after(browser, "raft", ["partition c1 | n1 n2 n3", "request c1 put a 1", 100_000, "heal"])
     it.do(request(it))
     check(it, "beat.earlier.ended", "conclusion.committed")
 
 
-@pytest.mark.slow
 def test_a_candidate_in_a_membership_change_gets_no_single_count(browser: Browser) -> None:
     visitor = try_it(browser, "raft-members", "joint")
     for name in ("crash-leader", "heal"):
@@ -320,19 +277,20 @@ def test_a_candidate_in_a_membership_change_gets_no_single_count(browser: Browse
     assert visitor.untrue == {}
 
 
-@pytest.mark.slow
 def test_a_count_in_a_membership_change_names_its_group(browser: Browser) -> None:
     try_it(browser, "raft-members", "joint")
     assert "Old voters: has 1, needs 2" in str(browser.draw(ask="figure"))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("lesson", "step", "share", "crashed", "key"),
-    [
-        ("raft-members", "joint", 1, "n3 n1", "no-leader"),
-        ("tcc", "confirm", 0.1, "n3", "transfer.unfinished"),
-    ],
+    sampled(
+        [
+            ("raft-members", "joint", 1, "n3 n1", "no-leader"),
+            ("tcc", "confirm", 0.1, "n3", "transfer.unfinished"),
+        ],
+        1,
+    ),
 )
 def test_a_request_names_what_an_earlier_fault_left_open(browser, lesson, step, share, crashed, key) -> None:
     it = Experimenter(try_it(browser, lesson, step, share=share))
@@ -343,7 +301,6 @@ def test_a_request_names_what_an_earlier_fault_left_open(browser, lesson, step, 
     check(it, f"conclusion.{key}")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("service", "phase"), [("2pc", 1), ("3pc", 0), ("tcc", 0), ("saga", 0)])
 def test_the_phase_that_made_a_transfer_fail_is_marked(browser, service, phase) -> None:
     for amount, setback in [(5, None), (99_000, phase)]:
@@ -352,7 +309,6 @@ def test_the_phase_that_made_a_transfer_fail_is_marked(browser, service, phase) 
         assert browser.draw(ask="figure")["operation"].get("setback") == setback
 
 
-@pytest.mark.slow
 def test_a_commit_in_a_membership_change_names_both_majorities(browser: Browser) -> None:
     it = Experimenter(try_it(browser, "raft-members", "catch-up"))
     it.visitor.room.tree.current.playing = True
@@ -362,7 +318,6 @@ def test_a_commit_in_a_membership_change_names_both_majorities(browser: Browser)
     check(it, "conclusion.committed.joint")
 
 
-@pytest.mark.slow
 def test_a_proposal_that_a_new_leaders_snapshot_replaces_is_told(browser: Browser) -> None:
     it = Experimenter(try_it(browser, "split-brain", "read"))
     it.visitor.room.tree.current.playing = True
@@ -371,7 +326,6 @@ def test_a_proposal_that_a_new_leaders_snapshot_replaces_is_told(browser: Browse
     check(it, "beat.elects.newer", "conclusion.answer.beaten")
 
 
-@pytest.mark.slow
 def test_a_story_waits_for_a_second_session_to_expire(browser: Browser) -> None:
     it = Experimenter(try_it(browser, "zk-sessions", "pings"))
     it.visitor.room.tree.current.playing = True
@@ -382,7 +336,6 @@ def test_a_story_waits_for_a_second_session_to_expire(browser: Browser) -> None:
     check(it, "beat.zookeeper.deletes", "beat.zookeeper.deletes")
 
 
-@pytest.mark.slow
 def test_the_board_names_one_transfer_of_several(browser: Browser) -> None:
     it = after(browser, "2pc", ["request c1 transfer 5", 500_000])
     it.do(request(it))

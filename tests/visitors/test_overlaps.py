@@ -1,19 +1,12 @@
 """At every beat of every large button, all text lies within its shape, and nothing covers it."""
 
-from collections.abc import Iterator
 from itertools import product
 
 import pytest
 
 from tests.sweeping import sampled
 from tests.visitors.overlaps import SERVICES, Frame, by_fault, describe, first_story, sweep
-from tests.visitors.visitors import Browser, browsing
-
-
-@pytest.fixture(scope="module")
-def browser() -> Iterator[Browser]:
-    with browsing() as it:
-        yield it
+from tests.visitors.visitors import Browser
 
 
 def check(frames: list[Frame]) -> None:
@@ -21,15 +14,11 @@ def check(frames: list[Frame]) -> None:
     assert not [describe(fault, cases) for fault, cases in by_fault(frames).items()]
 
 
-@pytest.mark.ci
-@pytest.mark.parametrize("service", ["2pc", "paxos", "raft", "zookeeper"])
+@pytest.mark.parametrize("service", sampled(["2pc", "paxos", "raft", "zookeeper"], ["raft"]))
 def test_the_first_story_of_a_tab_can_be_read(browser: Browser, service: str) -> None:
     check(first_story(browser, service))
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    ("service", "servers"), sampled(product(SERVICES, (5, 3, 4, 7)), [(it, 5) for it in SERVICES])
-)
+@pytest.mark.parametrize(("service", "servers"), sampled(product(SERVICES, (5, 3, 4, 7)), [("3pc", 3)]))
 def test_every_beat_of_every_button_can_be_read(browser: Browser, service: str, servers: int) -> None:
     check(sweep(browser, service, servers))

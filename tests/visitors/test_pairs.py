@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
 
 import pytest
 
@@ -11,17 +10,11 @@ from app.sim.config import ClusterConfig
 from app.sim.trace import Event
 from tests.rooms.people import make_room
 from tests.sweeping import sampled
+from tests.visitors.inviting import SETTLED
 from tests.visitors.promises import LEADING
 from tests.visitors.sequences import Experimenter
-from tests.visitors.test_invitations import SETTLED
-from tests.visitors.visitors import Browser, Visitor, browsing
+from tests.visitors.visitors import Browser, Visitor
 from tests.visitors.walk import possible
-
-
-@pytest.fixture(scope="module")
-def browser() -> Iterator[Browser]:
-    with browsing() as running:
-        yield running
 
 
 def pair(browser: Browser, show: str, seed: int = 7) -> Visitor:
@@ -102,7 +95,6 @@ def test_the_buttons_do_not_depend_on_the_side_in_focus(browser: Browser) -> Non
         assert list(possible(visitor)) == ["Send to both", "Cut the network", "Crash the leader"]
 
 
-@pytest.mark.ci
 def test_a_write_is_called_stuck_only_after_its_last_attempt(browser: Browser) -> None:
     visitor = pair(browser, "zookeeper,raft")
     visitor.look("Crash the leader")
@@ -120,7 +112,6 @@ def test_two_elections_are_compared_by_their_mechanisms(browser: Browser) -> Non
     assert re.fullmatch("Raft elects by timers .*, while ZAB elects by the newest history.*", said)
 
 
-@pytest.mark.ci
 def test_a_request_is_compared_once_it_has_left_the_old_leader(browser: Browser) -> None:
     visitor = pair(browser, "raft,zab")
     for label in ("Send to both", "Cut the network", "Send to both"):

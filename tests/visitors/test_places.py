@@ -2,26 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
 import pytest
 
 from tests.judge.runs import LIVE
 from tests.limits import report_over
 from tests.sweeping import sampled
+from tests.visitors.inviting import settled_visitor
 from tests.visitors.promises import check
-from tests.visitors.test_invitations import settled_visitor
-from tests.visitors.visitors import Browser, Visitor, browsing
+from tests.visitors.visitors import Browser, Visitor
 from tests.visitors.walk import possible, press
 
 CUT = "Cut the network"
 FRUITLESS = {"no-answer", "no-service", "quorum.time-out", "quorum.time-out.stored", "quorum.read-failed"}
-
-
-@pytest.fixture(scope="module")
-def browser() -> Iterator[Browser]:
-    with browsing() as running:
-        yield running
 
 
 def crash(visitor: Visitor, node: str) -> None:

@@ -14,7 +14,7 @@ from protocols.quorum.client_state import versions_of_put
 from protocols.quorum.state import QuorumState
 from protocols.quorum.versions import includes_all
 from tests.sweeping import sampled
-from tests.visitors.test_invitations import enter
+from tests.visitors.rooms import quiet_room
 from tests.visitors.visitors import Browser, Control, Visitor, browsing
 
 SERVERS = ["n1", "n2", "n3", "n4", "n5"]
@@ -22,8 +22,8 @@ SERVERS = ["n1", "n2", "n3", "n4", "n5"]
 
 class Player:
     def __init__(self, browser: Browser) -> None:
-        self.visitor = Visitor(enter("quorum"), browser, "quorum")
-        self.visitor.look_for(2)
+        self.visitor = Visitor(quiet_room(), browser, "quorum")
+        self.visitor.look_for(1)
 
     def act(self, label: str = "", control: Control | None = None) -> str:
         """Return the story of a press, which must be true, and must not be refused."""
@@ -122,7 +122,7 @@ def test_raising_n_adds_empty_replicas_and_repair_fills_them(player: Player) -> 
     assert "repair-replicas" not in player.visitor.page.names.values()
 
 
-@pytest.mark.parametrize("change", [{"n": 4}, {"n": 2}, {"sloppy": True}], ids=str)
+@pytest.mark.parametrize("change", sampled([{"n": 4}, {"n": 2}, {"sloppy": True}], 1), ids=str)
 def test_no_setting_or_repair_brings_a_value_back_from_a_crashed_server(player: Player, change: Any) -> None:
     player.move(settings={"w": 1}, write=["n1"])
     player.act(control=("node.click", "n1"))
@@ -163,7 +163,6 @@ def test_the_rooms_own_client_keeps_its_n(player: Player, n: int, write: list[st
     assert "stand-in" not in said
 
 
-@pytest.mark.ci
 def test_a_run_in_which_each_n_has_its_own_key_is_told_truly_and_goes_on(player: Player) -> None:
     """Release 1.4 gave these commands for *Raise N*, and its links and rooms have them."""
     player.move(write=["n1", "n2"])
@@ -187,7 +186,6 @@ def test_a_result_is_drawn_only_with_the_values_that_gave_it(player: Player) -> 
     assert (player.values, reader["title"], "request" in reader) == (["42"] * 5, "Reader", False)
 
 
-@pytest.mark.ci
 def test_another_clients_result_loses_its_lines_when_the_copies_change(player: Player) -> None:
     visitor = player.visitor
     for text in (
@@ -214,8 +212,7 @@ def test_a_result_stays_while_its_servers_would_give_it_again(player: Player) ->
     assert player.row["clients"][1]["title"] == "Reader got 42"
 
 
-@pytest.mark.ci
-@pytest.mark.parametrize("key", ["x", "y", "z"])
+@pytest.mark.parametrize("key", sampled(["x", "y", "z"], ["y"]))
 def test_the_buttons_go_on_with_the_key_that_another_client_has_used(player: Player, key: str) -> None:
     player.move(settings={"n": 5}, write=["n1", "n2"])
     player.move(read=["n1", "n2"])
@@ -271,7 +268,6 @@ def test_one_button_leads_through_the_four_limits(player: Player) -> None:
     assert "found no value" in player.move(read=["n5"]), "it has handed its copy home, which breaks no law"
 
 
-@pytest.mark.ci
 @pytest.mark.parametrize("key", sampled(["y", "z", "a b"], ["z"]))
 def test_the_four_limits_can_be_reached_with_a_key_whose_home_is_elsewhere(player: Player, key: str) -> None:
     player.act(control=("client.request", {"text": f'put "{key}" 9'}))
@@ -437,7 +433,6 @@ def repair(player: Player) -> None:
     assert after == before | dict.fromkeys(running, after[running[0]])
 
 
-@pytest.mark.ci
 @pytest.mark.parametrize("is_in_class", [False, True])
 def test_only_somebody_who_can_drag_is_told_to(player: Player, is_in_class: bool) -> None:
     if is_in_class:

@@ -2,26 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
 import pytest
 
 from app.sim.config import ClusterConfig
 from tests.rooms.people import make_room
 from tests.sweeping import sampled
-from tests.visitors.test_invitations import enter, settled_visitor
-from tests.visitors.test_stories import arrive, stop_time, watch_until
-from tests.visitors.visitors import Browser, Visitor, browsing
+from tests.visitors.inviting import enter, settled_visitor
+from tests.visitors.visitors import Browser, Visitor
 from tests.visitors.walk import possible, press
+from tests.visitors.watching import arrive, stop_time, watch_until
 
 LONGEST_SECONDS = 27
 """From a press to its last sentence, at reading pace on the page's own clock. Two are the answer's rest."""
-
-
-@pytest.fixture(scope="module")
-def browser() -> Iterator[Browser]:
-    with browsing() as running:
-        yield running
 
 
 def told(visitor: Visitor, label: str) -> str:

@@ -1,26 +1,11 @@
 """Real clients neither take a class ahead of its teacher, nor make ordinary presses complain."""
 
-from contextlib import ExitStack
-
 import pytest
 
 from tests.sweeping import sampled
+from tests.visitors.interruptions import crash_leader, having, interrupt, is_at_result
 from tests.visitors.laws import LATE
 from tests.visitors.schedules import CASTS, SETTLED_US, begin, make_world
-from tests.visitors.test_schedules import crash_leader, having, interrupt, is_at_result
-from tests.visitors.visitors import browsing
-
-
-@pytest.fixture(scope="module")
-def browsers():
-    with ExitStack() as stack:
-        yield [stack.enter_context(browsing("tab.js")) for _ in range(3)]
-
-
-@pytest.fixture(autouse=True)
-def _without_wall_clock(monkeypatch):
-    monkeypatch.setattr("app.rooms.audience.PEOPLE_EVERY", 0)
-    monkeypatch.setattr("app.zookeeper.arrivals.EXPECTED_BACK_SECONDS", 0)
 
 
 def with_program(browsers, cast, service="raft", pace="wait", runs=True):
@@ -51,7 +36,7 @@ def step_to_the_result(world):
     world.run_until(lambda: all(map(is_at_result, world.tabs)), patience=3)
 
 
-@pytest.mark.parametrize("program", sampled(["stays", "was killed", "comes", "goes"], ["stays", "comes"]))
+@pytest.mark.parametrize("program", sampled(["stays", "was killed", "comes", "goes"], ["comes"]))
 def test_a_class_stays_in_step(browsers, program):
     world = with_program(browsers, "class", runs=program != "comes")
     if program == "was killed":
@@ -68,7 +53,7 @@ def test_a_class_stays_in_step(browsers, program):
 
 
 @pytest.mark.parametrize("how", sampled(["reloaded", "disconnected", "hidden"], 1))
-@pytest.mark.parametrize("who", sampled([0, 2], [0, 2]), ids=lambda who: CASTS["class"][who])
+@pytest.mark.parametrize("who", sampled([0, 2], [2]), ids=lambda who: CASTS["class"][who])
 def test_it_is_in_step_again_after_an_interruption(browsers, who, how):
     world = with_program(browsers, "class")
     crash_leader(world.tabs[0], until_index=1)
@@ -80,7 +65,7 @@ def test_it_is_in_step_again_after_an_interruption(browsers, who, how):
 
 
 @pytest.mark.parametrize("seconds", sampled([1, 4, 12, 30], [4]))
-@pytest.mark.parametrize("service", sampled(["raft", "quorum", "multi-paxos", "2pc"], ["raft", "quorum"]))
+@pytest.mark.parametrize("service", sampled(["raft", "quorum", "multi-paxos", "2pc"], ["quorum"]))
 def test_requests_beside_an_idle_program_are_never_late(browsers, service, seconds):
     world = with_program(browsers, "alone", service, "read")
     [driver] = world.tabs

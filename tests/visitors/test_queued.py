@@ -2,21 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
 import pytest
 
-from tests.visitors.test_settling import after
-from tests.visitors.visitors import Browser, browsing
+from tests.visitors.settling import after
+from tests.visitors.visitors import Browser
 
-pytestmark = pytest.mark.ci
 TRANSFER = "request c1 transfer 1000"
-
-
-@pytest.fixture(scope="module")
-def browser() -> Iterator[Browser]:
-    with browsing() as running:
-        yield running
 
 
 @pytest.mark.parametrize(("service", "ahead"), [("2pc", 1), ("3pc", 2)])
@@ -56,7 +47,6 @@ def test_a_no_because_of_an_older_lock_is_explained(browser: Browser) -> None:
     assert it.visitor.untrue == {}
 
 
-@pytest.mark.slow
 def test_the_end_of_an_earlier_transfer_is_shown_on_its_own_board(browser: Browser) -> None:
     it = after(browser, "3pc", [TRANSFER, TRANSFER, 60_000])
     it.begin(("network.partition", [["n1", "n2"], ["n3"]]))

@@ -3,26 +3,20 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator
 from random import Random
 
 import pytest
 
 from app.sim.timeline import Timeline
 from tests.sweeping import sampled
+from tests.visitors.rooms import room_that_retries
 from tests.visitors.sequences import Experimenter
-from tests.visitors.test_stories import arrive, room_that_retries
-from tests.visitors.visitors import Browser, Visitor, browsing
+from tests.visitors.visitors import Browser, Visitor
 from tests.visitors.walk import REPAIRS, possible
+from tests.visitors.watching import arrive
 
 SECOND = "y=8\N{NO-BREAK SPACE}(2)"
 PATIENT = ["raft", "multi-paxos", "paxos", "2pc", "3pc", "2pc,3pc", "raft,zookeeper", "multi-paxos,raft"]
-
-
-@pytest.fixture(scope="module")
-def browser() -> Iterator[Browser]:
-    with browsing() as running:
-        yield running
 
 
 def after(browser: Browser, show: str, *presses: str) -> Experimenter:
@@ -114,7 +108,7 @@ def test_a_request_whose_answer_was_lost_is_applied_once(browser, service, reque
     assert (len(rules(it.line, takes, head)), waiting(it), it.visitor.untrue) == (1, [], {})
 
 
-@pytest.mark.parametrize("service", ["raft", "multi-paxos"])
+@pytest.mark.parametrize("service", sampled(["raft", "multi-paxos"], ["multi-paxos"]))
 def test_another_client_writes_while_the_first_waits(browser, service):
     it = after(browser, service, "cut", "old-leader")
     head = it.line.head
@@ -151,9 +145,8 @@ def test_a_room_of_an_earlier_release_retries_by_itself(browser):
     assert "retry" not in offered(it)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
-    ("show", "seed"), sampled([(show, seed) for seed in range(6) for show in PATIENT], 8)
+    ("show", "seed"), sampled([(show, seed) for seed in range(6) for show in PATIENT], 1)
 )
 def test_after_any_presses_the_buttons_get_every_client_its_answer(browser, show, seed):
     it, rng = after(browser, show), Random(f"{show} {seed}")
@@ -210,7 +203,9 @@ def test_compare_presses_the_last_button_on_both(browser, service, presses, comm
     assert it.visitor.untrue == {}
 
 
-@pytest.mark.parametrize("button", ["cut-at-precommit", "crash-after-precommit"])
+@pytest.mark.parametrize(
+    "button", sampled(["cut-at-precommit", "crash-after-precommit"], ["cut-at-precommit"])
+)
 def test_a_fault_at_precommit_is_compared_too(browser, button):
     it = after(browser, "3pc", button)
     compare(it)
@@ -275,12 +270,15 @@ def test_compare_repeats_a_lost_message(browser):
 
 @pytest.mark.parametrize(
     ("presses", "commands"),
-    [
-        ([("node.click", "n1")], ["crash n1"]),
-        (["transfer", ("node.click", "n1"), ("node.click", "n2")], ["crash n1", "crash n2"]),
-        ([("node.click", "n1"), ("node.click", "n1"), ("node.click", "n2")], ["crash n2"]),
-        ([("node.click", "n2"), "still"], ["crash n2", *TRANSFERS]),
-    ],
+    sampled(
+        [
+            ([("node.click", "n1")], ["crash n1"]),
+            (["transfer", ("node.click", "n1"), ("node.click", "n2")], ["crash n1", "crash n2"]),
+            ([("node.click", "n1"), ("node.click", "n1"), ("node.click", "n2")], ["crash n2"]),
+            ([("node.click", "n2"), "still"], ["crash n2", *TRANSFERS]),
+        ],
+        1,
+    ),
 )
 def test_compare_repeats_clicks_between_transfers(browser, presses, commands):
     assert compare(after(browser, "2pc", *presses)) == commands

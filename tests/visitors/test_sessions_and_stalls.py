@@ -2,21 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
 import pytest
 
 from app.sim.config import ClusterConfig
 from app.sim.grammar import parse
 from tests.rooms.people import make_room
-from tests.visitors.test_stories import watch_until
-from tests.visitors.visitors import Browser, Visitor, browsing
-
-
-@pytest.fixture(scope="module")
-def browser() -> Iterator[Browser]:
-    with browsing() as running:
-        yield running
+from tests.visitors.visitors import Browser, Visitor
+from tests.visitors.watching import watch_until
 
 
 def after(browser: Browser, service: str, commands: list[str], **config: object) -> Visitor:

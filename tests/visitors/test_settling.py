@@ -2,43 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from itertools import product
 
 import pytest
 
-from app.rooms.room import Room
-from app.sim.config import read_config
 from tests.judge.runs import LIVE
-from tests.rooms.people import make_room
 from tests.sweeping import sampled
+from tests.visitors.rooms import room_that_retries
 from tests.visitors.sequences import Experimenter, run_sequence
-from tests.visitors.test_stories import NODES, arrive, room_that_retries, stop_time, watch_until
-from tests.visitors.visitors import Browser, Visitor, browsing
-
-
-@pytest.fixture(scope="module")
-def browser() -> Iterator[Browser]:
-    with browsing() as running:
-        yield running
-
-
-def live(browser: Browser, service: str, room: Room | None = None) -> Experimenter:
-    return Experimenter(arrive(browser, service, room, speed="double"))
-
-
-def after(browser: Browser, service: str, commands: list[str | int], **config: object) -> Experimenter:
-    """A room in which these commands were given without a story, as in a lesson. A number lets so many
-    microseconds pass."""
-    room = make_room(read_config({"services": [service], "nodes": 3, "clients": 2} | config))
-    line = room.tree.current.timeline
-    for command in (1_000_000, *commands):
-        line.advance(line.time + command) if isinstance(command, int) else line.execute(command)
-    return Experimenter(Visitor(room, browser, service, speed="double", led=True))
-
-
-def check(it: Experimenter) -> None:
-    assert (it.unsettled, it.visitor.untrue) == ({}, {}), it.visitor.given
+from tests.visitors.settling import after, check, live
+from tests.visitors.visitors import Browser
+from tests.visitors.watching import NODES, stop_time, watch_until
 
 
 @pytest.mark.parametrize(("service", "seed"), sampled([*product(LIVE, range(20))], [("2pc", 1)]))
@@ -78,7 +52,6 @@ def test_after_a_quick_restart_the_old_leaders_message_is_told(browser: Browser)
     check(it)
 
 
-@pytest.mark.slow
 def test_that_message_is_told_also_if_its_sender_is_back(browser: Browser) -> None:
     it = live(browser, "raft")
     leader, follower = it.servers[:2]

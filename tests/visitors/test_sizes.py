@@ -1,6 +1,5 @@
 """Every large button and its answer work with three, four and seven servers."""
 
-from collections.abc import Iterator
 from itertools import product
 from random import Random
 
@@ -12,18 +11,12 @@ from app.rooms.start_over import OPENING_US
 from tests.judge.runs import LIVE
 from tests.rooms.people import make_room
 from tests.sweeping import sampled
+from tests.visitors.inviting import follow_all, press_at_random
 from tests.visitors.promises import Facts, check
-from tests.visitors.test_invitations import follow_all, press_at_random
-from tests.visitors.visitors import Browser, Visitor, browsing
+from tests.visitors.visitors import Browser, Visitor
 from tests.visitors.walk import press
 
 OTHER_SIZES = [it for it in SIZES if it != USUAL]
-
-
-@pytest.fixture(scope="module")
-def browser() -> Iterator[Browser]:
-    with browsing() as running:
-        yield running
 
 
 def opened(servers: Size) -> Room:
@@ -55,7 +48,6 @@ def test_four_servers_split_two_against_two(browser: Browser, service: str) -> N
     assert cut.conclusion
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("servers", OTHER_SIZES)
-def test_any_press_on_any_tab_ends_in_a_true_conclusion(browser: Browser, servers: Size) -> None:
-    press_at_random(Visitor(opened(servers), browser, "raft"), Random(servers), LIVE, 30)
+@pytest.mark.parametrize(("servers", "presses"), sampled([(4, 5), *product(OTHER_SIZES, [30])], 1))
+def test_any_press_on_any_tab_ends_in_a_true_conclusion(browser, servers, presses):
+    press_at_random(Visitor(opened(servers), browser, "raft"), Random(servers), LIVE, presses)

@@ -3,52 +3,23 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
 from itertools import product
 from random import Random
 
 import pytest
 
 from app.rooms.loads import RELEASED_SCRIPTS
-from app.rooms.room import Room
-from app.sim.config import read_journal_config
 from tests.judge.runs import LIVE
-from tests.judge.test_hands import live_room
 from tests.limits import report_over
 from tests.sweeping import sampled
-from tests.visitors.test_invitations import enter, settled_visitor
-from tests.visitors.visitors import Browser, Control, Visitor, browsing
+from tests.visitors.inviting import enter, settled_visitor
+from tests.visitors.rooms import live_room, room_that_retries
+from tests.visitors.visitors import Browser, Control, Visitor
 from tests.visitors.walk import possible, press, walk
-
-NODES = ["n1", "n2", "n3", "n4", "n5"]
+from tests.visitors.watching import NODES, arrive, line_of, stop_time, watch_until
 
 IN_FLIGHT_SECONDS = 0.3
 """This long after a sentence has appeared, its messages are still on their way."""
-
-
-@pytest.fixture(scope="module")
-def browser() -> Iterator[Browser]:
-    with browsing() as running:
-        yield running
-
-
-def room_that_retries() -> Room:
-    """The live room of earlier releases, whose clients are not patient."""
-    return live_room(options=read_journal_config({"frozen": "live-1"}).options)
-
-
-def arrive(browser: Browser, service: str, room: Room | None = None, **story: object) -> Visitor:
-    visitor = Visitor(room or live_room(), browser, service, **story)
-    visitor.look_for(1)
-    return visitor
-
-
-def line_of(visitor: Visitor):
-    return visitor.room.audience.branch_shown_to(visitor.viewer).timeline
-
-
-def watch_until(visitor: Visitor, beat: str) -> None:
-    assert visitor.look_until(lambda: visitor.page.beat.endswith(beat), patience=60), visitor.said
 
 
 def provoke(visitor: Visitor, rng: Random) -> None:
@@ -217,7 +188,6 @@ def test_a_duel_after_a_choice_says_first_that_its_instance_is_new(browser: Brow
     assert "new Paxos instance" in press(arrive(browser, "paxos"), "Let two propose").said[0]
 
 
-@pytest.mark.slow
 def test_an_instance_that_resumes_after_a_repair_is_told_from_the_earlier_one(browser: Browser) -> None:
     visitor = arrive(browser, "paxos")
     press(visitor, "Propose in a new instance")
@@ -230,7 +200,6 @@ def test_an_instance_that_resumes_after_a_repair_is_told_from_the_earlier_one(br
     assert "current instance" in visitor.page.caption
 
 
-@pytest.mark.slow
 def test_a_tie_names_both_servers_and_a_snapshot_is_no_missed_update(browser: Browser) -> None:
     """Only a server with an empty log is sent a snapshot although it has missed nothing."""
     visitor = Visitor(live_room(script=RELEASED_SCRIPTS[0]), browser, "zookeeper")
@@ -438,9 +407,8 @@ def test_a_split_vote_is_explained(browser: Browser, seed: int, rivals: str) -> 
     assert visitor.untrue == {}
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("service", ["2pc", "3pc", "2pc,3pc"])
-@pytest.mark.parametrize("beat", ["commit.ask", "commit.prepare", "commit.yes"])
+@pytest.mark.parametrize("service", sampled(["2pc", "3pc", "2pc,3pc"], ["3pc"]))
+@pytest.mark.parametrize("beat", sampled(["commit.ask", "commit.prepare", "commit.yes"], ["commit.yes"]))
 def test_the_crash_after_the_votes_hits_the_transfer_that_is_shown(browser, service, beat) -> None:
     visitor = arrive(browser, service)
     visitor.look(next(iter(visitor.page.buttons)))
@@ -466,60 +434,3 @@ def test_with_a_seeded_bug_an_answer_is_not_taken_for_a_majority(browser: Browse
     result = press(visitor, "Write a value")
     assert result.conclusion[0]["key"] == "conclusion.answered"
     assert "majority" not in " ".join(result.said)
-
-
-@pytest.mark.parametrize(("service", "begun"), [("raft", "load c1 400ms"), ("paxos", "propose")])
-@pytest.mark.parametrize("is_alone", [True, False])
-def test_chosen_background_clients_go_on_soon_after_a_story_unless_others_watch(
-    browser: Browser, service: str, begun: str, is_alone: bool
-) -> None:
-    visitor = arrive(browser, service)
-    visitor.look_for(3)
-    visitor.look(press=next(iter(visitor.page.buttons)))
-    visitor.look(control=("story.background", None))
-    branch = visitor.room.tree.current
-    assert visitor.look_until(lambda: branch.is_held)
-    assert visitor.look_until(lambda: not branch.is_held)
-    if not is_alone:
-        Visitor(visitor.room, browser, service, drives=False).look_for(0.2)
-    journal = line_of(visitor).journal
-    given = len(journal)
-    visitor.look_for(5)
-    assert len(journal) == given
-    visitor.look_for(6)
-    assert any(begun in text for *_, text in journal[given:]) is is_alone
-
-
-def test_only_the_visitor_acts_unless_background_clients_are_chosen(browser: Browser) -> None:
-    visitor = arrive(browser, "zookeeper")
-    journal = line_of(visitor).journal
-    given = len(journal)
-    visitor.look_for(70)
-    assert len(journal) == given
-    visitor.look(control=("story.background", None))
-    assert visitor.look_until(lambda: any("guest1" in text for *_, text in journal), patience=20)
-    assert any(text.startswith("load c1 400ms") for *_, text in journal[given:])
-
-
-@pytest.mark.parametrize("service", ["raft,zookeeper", "raft,multi-paxos", "multi-paxos,raft"])
-def test_background_clients_that_stop_are_no_part_of_a_press(browser: Browser, service: str) -> None:
-    """The room stops them just after the commands of a press, here the crashes of two leaders."""
-    visitor = arrive(browser, service, background=True)
-    while not any(
-        it["state"].get("load") for it in line_of(visitor).view()["nodes"]["c1"]["services"].values()
-    ):
-        visitor.look_for(5)
-        assert visitor.seconds < 300
-    journal = line_of(visitor).journal
-    given = len(journal)
-    visitor.look("Crash the leader")
-    visitor.look_for(2)
-    assert [text.split()[0] for *_, text in journal[given:]] == ["crash", "crash", "load", "load"]
-    assert all("ask.order" not in beat for beat in browser.draw(ask="beats"))
-
-
-def stop_time(visitor: Visitor) -> None:
-    """The next request then comes at the moment shown, and the visitor goes on after it."""
-    visitor.look(control=("time.toggle", None))
-    visitor.look()
-    visitor.goes_on = True

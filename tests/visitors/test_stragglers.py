@@ -3,30 +3,26 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from itertools import product
 from random import Random
 
 import pytest
 
 from app.sim.timeline import Timeline
+from tests.sweeping import sampled
 from tests.visitors.sequences import Experimenter
-from tests.visitors.test_settling import after
-from tests.visitors.visitors import Browser, browsing
+from tests.visitors.settling import after
+from tests.visitors.visitors import Browser
 
-pytestmark = pytest.mark.slow
 WRITE = "put x 1"
 REQUESTS = dict.fromkeys(("raft", "zab", "multi-paxos", "quorum"), WRITE) | {
     "paxos": "propose red",
     "2pc": "transfer 5",
     "3pc": "transfer 5",
 }
+UNDER_WAY = dict.fromkeys(("raft", "zab", "multi-paxos"), (0.2, 2))
+"""The seconds of a short story in which its copies are in flight."""
 DATA = {"log", "store", "accepted", "learned"}
-
-
-@pytest.fixture(scope="module")
-def browser() -> Iterator[Browser]:
-    with browsing() as running:
-        yield running
 
 
 def posthumous(line: Timeline) -> set[tuple[str, str]]:
@@ -60,15 +56,15 @@ def quick_faults(it: Experimenter, rng: Random) -> None:
     it.watch()
 
 
-@pytest.mark.parametrize("service", REQUESTS)
-def test_data_that_outlives_its_sender_is_told(browser: Browser, service: str) -> None:
+@pytest.mark.parametrize(("service", "runs"), sampled([("2pc", 5), *product(REQUESTS, [16])], 1))
+def test_data_that_outlives_its_sender_is_told(browser: Browser, service: str, runs: int) -> None:
     untold, count = [], 0
-    for seed in range(16):
+    for seed in range(runs):
         rng = Random(f"{service} {seed}")
         it = after(browser, service, [], nodes=5)
         it.visitor.look_for(0.5)
         it.begin(("client.request", {"client": "c1", "text": REQUESTS[service]}))
-        it.visitor.look_for(rng.uniform(1, 7))
+        it.visitor.look_for(rng.uniform(*UNDER_WAY.get(service, (1, 7))))
         quick_faults(it, rng)
         for src, dst in posthumous(it.line):
             count += 1

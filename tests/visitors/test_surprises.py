@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator
+from itertools import product
 
 import pytest
 
-from tests.judge.test_hands import live_room
-from tests.visitors.test_invitations import SETTLED
-from tests.visitors.test_stories import room_that_retries
-from tests.visitors.visitors import Browser, Visitor, browsing
+from tests.sweeping import sampled
+from tests.visitors.inviting import SETTLED
+from tests.visitors.rooms import live_room, room_that_retries
+from tests.visitors.visitors import Browser, Visitor
 from tests.visitors.walk import press
 
 OPEN = {"perms": 31, "scheme": "world", "id": "anyone"}
@@ -23,26 +23,19 @@ REQUESTS = {
 }
 
 
-@pytest.fixture(scope="module")
-def browser() -> Iterator[Browser]:
-    with browsing() as running:
-        yield running
-
-
 def arrive(browser: Browser, service: str) -> Visitor:
     room = live_room()
     room.tree.current.timeline.advance(SETTLED)
     return Visitor(room, browser, service)
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("service", REQUESTS)
-def test_a_write_costs_the_same_whatever_else_is_under_way(browser: Browser, service: str) -> None:
+@pytest.mark.parametrize(("service", "rounds"), sampled([("zookeeper", 2), *product(REQUESTS, [8])], 1))
+def test_a_write_costs_the_same_whatever_else_is_under_way(browser, service, rounds):
     """It may open a session, wait behind another, overtake a ping, or be overtaken by a heartbeat."""
     command, cost = REQUESTS[service]
     visitor = arrive(browser, service)
     line = visitor.room.tree.current.timeline
-    for _ in range(8):
+    for _ in range(rounds):
         heads = []
         for _ in range(2):
             heads.append(line.head)

@@ -4,15 +4,8 @@ import pytest
 
 from app.rooms import wire
 from app.sim.errors import Refused
-from tests.visitors.test_settling import after, check, live
-from tests.visitors.test_stories import watch_until
-from tests.visitors.visitors import browsing
-
-
-@pytest.fixture(scope="module")
-def browser():
-    with browsing() as running:
-        yield running
+from tests.visitors.settling import after, check, live
+from tests.visitors.watching import watch_until
 
 
 @pytest.mark.parametrize(

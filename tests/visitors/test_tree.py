@@ -2,52 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from itertools import groupby
+from itertools import product
 from random import Random
 
 import pytest
 
 from app.sim.config import ClusterConfig
-from tests.judge.test_hands import live_room
 from tests.rooms.people import make_room
-from tests.visitors.visitors import Browser, Control, Visitor, browsing
+from tests.sweeping import sampled
+from tests.visitors.rooms import live_room
+from tests.visitors.tree import arrive, button, story
+from tests.visitors.visitors import Browser, Control, Visitor
 
 BUTTONS = "queue queue queue setting group master release crash-holder herd change observe restart heal cut"
-
-
-@pytest.fixture(scope="module")
-def browser() -> Iterator[Browser]:
-    with browsing() as running:
-        yield running
-
-
-def arrive(browser: Browser, seed: int = 1, nodes: int = 3, **settings: object) -> Visitor:
-    config = {"services": ["zookeeper"], "nodes": nodes, "clients": 1, "seed": seed}
-    room = make_room(ClusterConfig.model_validate(config))
-    room.tree.current.timeline.advance(1_000_000)
-    visitor = Visitor(room, browser, "zookeeper&picture=tree", **{"speed": "double"} | settings)
-    assert visitor.look_until(lambda: "tree-queue" in visitor.page.names.values(), patience=2000)
-    return visitor
-
-
-def button(name: str) -> Control:
-    return f"invitation.zookeeper.tree-{name}", None
-
-
-def story(visitor: Visitor, control: Control) -> str:
-    """Press, watch to the end, and return the kinds of the beats that tell a fact."""
-    earlier, beats = visitor.page.action, dict[int, str]()
-    visitor.look(control=control)
-    assert visitor.look_until(lambda: visitor.page.action not in (None, earlier), 10), visitor.said
-
-    def is_over() -> bool:
-        beats[(visitor.page.step or [0])[0]] = visitor.page.beat.removeprefix("beat.tree.")
-        return visitor.page.is_over
-
-    assert visitor.look_until(is_over, 60), visitor.said
-    assert visitor.untrue == {}
-    return " ".join(kind for kind, _ in groupby(beats.values())).removeprefix("asks ")
 
 
 def seconds_of(visitor: Visitor, control: Control) -> float:
@@ -64,18 +31,6 @@ def leader_of(visitor: Visitor) -> Control:
     return "node.click", next(name for name in leaders if nodes[name]["status"] == "up")
 
 
-def write_until(visitor: Visitor, type: str) -> None:
-    """Stop a change of the setting at a message of that type. A repeated press would skip past it."""
-    visitor.look_for(5)
-    visitor.look(control=("time.stop", None))
-    visitor.room.command("tell c1 zk 'set /config price=1'", None)
-    branch = visitor.room.tree.current
-    while not any(m["type"] == type for m in branch.timeline.view()["messages"].values()):
-        visitor.room._publish(branch, branch.timeline.advance(branch.timeline.time + 5000), True)
-    visitor.look_for(3)
-    visitor.goes_on = True
-
-
 def test_a_lock_is_held_until_its_holder_releases_it_or_expires(browser: Browser) -> None:
     visitor = arrive(browser)
     queued = [story(visitor, button("queue")) for _ in range(3)]
@@ -85,7 +40,6 @@ def test_a_lock_is_held_until_its_holder_releases_it_or_expires(browser: Browser
     assert "c4" in visitor.page.caption
 
 
-@pytest.mark.ci
 def test_presses_before_the_room_has_answered_add_a_client_each(browser: Browser) -> None:
     visitor = arrive(browser)
     label = next(label for label, name in visitor.page.names.items() if name == "tree-queue")
@@ -95,7 +49,6 @@ def test_presses_before_the_room_has_answered_add_a_client_each(browser: Browser
     assert [text.split()[1] for text in visitor.given if text.startswith("tell")] == ["c2", "c3", "c4"]
 
 
-@pytest.mark.ci
 def test_a_story_that_repeats_is_quicker_and_one_that_may_ask_gives_nothing_away(browser: Browser) -> None:
     visitor, ends = arrive(browser, speed="read", asksFirst=True), []
     for _ in range(3):
@@ -105,7 +58,6 @@ def test_a_story_that_repeats_is_quicker_and_one_that_may_ask_gives_nothing_away
     assert story(visitor, ("node.click", "c2")).startswith("crashed silent.crashed expired")
 
 
-@pytest.mark.ci
 def test_the_switch_makes_a_herd_and_ends_it(browser: Browser) -> None:
     visitor = arrive(browser)
     for _ in range(4):
@@ -116,7 +68,6 @@ def test_the_switch_makes_a_herd_and_ends_it(browser: Browser) -> None:
     assert story(visitor, button("herd")) == "watches.before"
 
 
-@pytest.mark.ci
 def test_watches_fire_once_and_are_set_again(browser: Browser) -> None:
     visitor = arrive(browser)
     assert story(visitor, button("setting")) == "created watches.value"
@@ -126,7 +77,6 @@ def test_watches_fire_once_and_are_set_again(browser: Browser) -> None:
     assert story(visitor, button("group")) == "created.ephemeral notified.children"
 
 
-@pytest.mark.ci
 def test_a_session_moves_and_outlasts_a_lost_majority(browser: Browser) -> None:
     visitor = arrive(browser)
     assert story(visitor, button("master")) == "queued master"
@@ -136,7 +86,6 @@ def test_a_session_moves_and_outlasts_a_lost_majority(browser: Browser) -> None:
     assert story(visitor, button("restart")) == "back elected expired"
 
 
-@pytest.mark.ci
 def test_a_write_is_not_told_as_done_while_it_is_on_its_way(browser: Browser) -> None:
     visitor = arrive(browser)
     visitor.look(control=button("group"))
@@ -144,7 +93,6 @@ def test_a_write_is_not_told_as_done_while_it_is_on_its_way(browser: Browser) ->
     assert visitor.page.beat == "beat.tree.asks"
 
 
-@pytest.mark.ci
 def test_only_the_first_client_is_said_to_contact_zookeeper(browser: Browser) -> None:
     visitor = arrive(browser)
     for name in ("queue", "group", "queue", "setting", "change", "release"):
@@ -152,7 +100,6 @@ def test_only_the_first_client_is_said_to_contact_zookeeper(browser: Browser) ->
     assert {it for it in visitor.said if "contacts" in it} == {"c2 contacts ZooKeeper."}
 
 
-@pytest.mark.ci
 def test_the_second_hand_over_tells_only_its_cause_and_its_result(browser: Browser) -> None:
     visitor = arrive(browser)
     assert [story(visitor, button("queue")) for _ in range(4)][-1] == "queued watches.before"
@@ -160,7 +107,6 @@ def test_the_second_hand_over_tells_only_its_cause_and_its_result(browser: Brows
     assert told == ["released notified.deleted lock", "released lock", "released lock"]
 
 
-@pytest.mark.ci
 def test_the_second_hand_over_is_short_after_the_first_was_skipped(browser: Browser) -> None:
     visitor = arrive(browser, speed="read")
     for _ in range(3):
@@ -173,7 +119,6 @@ def test_the_second_hand_over_is_short_after_the_first_was_skipped(browser: Brow
     assert seconds_of(visitor, button("release")) < 2
 
 
-@pytest.mark.ci
 def test_nobody_waits_for_a_sentence_that_was_read_before(browser: Browser) -> None:
     visitor = arrive(browser, nodes=5, speed="read")
     assert [seconds_of(visitor, button("queue")) for _ in range(4)][-1] < 2
@@ -186,7 +131,6 @@ def test_nobody_waits_for_a_sentence_that_was_read_before(browser: Browser) -> N
     assert second < 3
 
 
-@pytest.mark.ci
 def test_a_viewers_picture_keeps_up_with_a_program_that_repeats_itself(browser: Browser) -> None:
     visitor = arrive(browser, drives=False, speed="read")
     visitor.room.tree.current.speed = 1
@@ -196,7 +140,6 @@ def test_a_viewers_picture_keeps_up_with_a_program_that_repeats_itself(browser: 
         assert number < 6 or f"/job{number}" in visitor.page.caption  # the welcome and the first are read
 
 
-@pytest.mark.ci
 def test_back_gives_the_sentences_that_a_repeated_story_has_passed_over(browser: Browser) -> None:
     visitor = arrive(browser)
     told = [story(visitor, button(name)) for name in ["queue"] * 3 + ["crash-holder"] * 2]
@@ -207,14 +150,12 @@ def test_back_gives_the_sentences_that_a_repeated_story_has_passed_over(browser:
         assert visitor.page.beat == f"beat.tree.{kind}"
 
 
-@pytest.mark.ci
 def test_a_repeated_change_is_told_as_the_change(browser: Browser) -> None:
     visitor = arrive(browser)
     story(visitor, button("setting"))
     assert [story(visitor, button("change")) for _ in range(3)][-1] == "set"
 
 
-@pytest.mark.ci
 def test_requests_wait_for_a_majority_and_are_told_when_it_is_back(browser: Browser) -> None:
     visitor = arrive(browser)
     for control in (button("setting"), button("queue"), ("node.click", "n1"), ("node.click", "n2")):
@@ -223,7 +164,6 @@ def test_requests_wait_for_a_majority_and_are_told_when_it_is_back(browser: Brow
     assert {"set", "released", "queued"} <= set(story(visitor, button("restart")).split())
 
 
-@pytest.mark.ci
 def test_a_write_that_loses_its_connection_does_not_vanish_unmentioned(browser: Browser) -> None:
     visitor = arrive(browser, asksFirst=True)  # which shows every request on its way
     for name in ("setting", "change"):
@@ -233,7 +173,6 @@ def test_a_write_that_loses_its_connection_does_not_vanish_unmentioned(browser: 
     assert "lost" in story(visitor, ("node.click", "n1")).split()
 
 
-@pytest.mark.slow
 def test_a_client_that_is_cut_off_is_no_holder_and_must_wait(browser: Browser) -> None:
     visitor = arrive(browser)
     for control in (button("queue"), button("queue"), ("node.partition", "c2")):
@@ -244,7 +183,6 @@ def test_a_client_that_is_cut_off_is_no_holder_and_must_wait(browser: Browser) -
     assert story(visitor, button("change")) == "waits.cut"
 
 
-@pytest.mark.slow
 def test_a_routine_request_is_told_if_a_fault_interrupts_it(browser: Browser) -> None:
     visitor = arrive(browser, asksFirst=True)
     story(visitor, button("queue"))
@@ -253,7 +191,6 @@ def test_a_routine_request_is_told_if_a_fault_interrupts_it(browser: Browser) ->
     assert "queued" in story(visitor, ("node.click", "n1")).split()
 
 
-@pytest.mark.slow
 def test_a_restarted_client_takes_the_next_recipe(browser: Browser) -> None:
     visitor = arrive(browser)
     for control in (("node.click", "c1"), ("node.click", "c1"), button("setting")):
@@ -271,18 +208,16 @@ def test_no_recipe_is_given_to_a_shell(browser: Browser, client: str, line: str)
     assert visitor.given[0].startswith("join c")
 
 
-@pytest.mark.slow
 def test_a_barrier_is_told_to_its_end(browser: Browser) -> None:
     visitor = arrive(browser)
     visitor.room.command("tell c1 run double-barrier /work 1 200", None)
     assert story(visitor, ("node.click", "n2")).endswith("barrier.left")
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("seed", range(6))
-def test_nothing_false_is_said_to_an_impatient_visitor(browser: Browser, seed: int) -> None:
+@pytest.mark.parametrize(("seed", "presses"), sampled([(0, 10), *product(range(6), [30])], 1))
+def test_nothing_false_is_said_to_an_impatient_visitor(browser: Browser, seed: int, presses: int) -> None:
     visitor, rng = arrive(browser, seed, nodes=5), Random(seed)
-    for _ in range(30):
+    for _ in range(presses):
         node = rng.choice(list(visitor.room.tree.current.cluster.machines))
         visitor.look(
             control=("node.click", node) if rng.random() < 0.25 else button(rng.choice(BUTTONS.split()))
@@ -291,7 +226,6 @@ def test_nothing_false_is_said_to_an_impatient_visitor(browser: Browser, seed: i
     assert visitor.untrue == {}
 
 
-@pytest.mark.slow
 def test_a_detour_that_is_too_long_to_tell_leaves_no_stale_sentence(browser: Browser) -> None:
     room = make_room(ClusterConfig.model_validate({"services": ["zookeeper"], "nodes": 3, "clients": 6}))
     line = room.tree.current.timeline
@@ -306,8 +240,7 @@ def test_a_detour_that_is_too_long_to_tell_leaves_no_stale_sentence(browser: Bro
     assert visitor.look_until(lambda: "delete" in visitor.page.caption, 60), visitor.said
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("seconds", [3, 4, 7, 30])
+@pytest.mark.parametrize("seconds", sampled([3, 4, 7, 30], 2))
 def test_a_heal_ends_when_all_have_rejoined_or_says_who_has_not(browser: Browser, seconds: int) -> None:
     visitor = arrive(browser, nodes=5)
     line = visitor.room.tree.current.timeline
@@ -319,7 +252,6 @@ def test_a_heal_ends_when_all_have_rejoined_or_says_who_has_not(browser: Browser
     assert told.endswith("joining") or visitor.page.conclusion[0]["params"] == {"count": 5, "of": 5}
 
 
-@pytest.mark.slow
 def test_no_client_is_said_to_reconnect_to_a_minority(browser: Browser) -> None:
     room = live_room()
     line = room.tree.current.timeline

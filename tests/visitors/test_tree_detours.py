@@ -1,20 +1,10 @@
 """Detours from lessons under ZooKeeper's tree."""
 
-import pytest
-
 from app.sim.config import read_config
 from tests.rooms.people import make_room
-from tests.visitors.test_tree import button, story
-from tests.visitors.test_try_it import try_it
-from tests.visitors.visitors import Visitor, browsing
-
-pytestmark = pytest.mark.slow
-
-
-@pytest.fixture(scope="module")
-def browser():
-    with browsing() as running:
-        yield running
+from tests.visitors.tree import button, story
+from tests.visitors.try_it import try_it
+from tests.visitors.visitors import Visitor
 
 
 def playing(browser, lesson, step, share=1):

@@ -1,30 +1,20 @@
 """In a lesson's *Try it*, every button works, and what the lesson has set up is said."""
 
 import json
-from functools import lru_cache
 from pathlib import Path
 
 import pytest
 
 from app.learn.lessons.compiled import lesson_as_json
 from app.learn.lessons.lesson import HOME, read_lesson
-from app.learn.lessons.runner import run_lesson
-from app.rooms.metrics import Metrics
-from app.rooms.record import Record
-from app.rooms.room import Room
-from app.settings import Settings
 from app.sim.errors import Refused
 from app.sim.grammar import parse
-from app.sim.timeline import Timeline
 from app.sim.trace import encode
-from tests.rooms.people import TOKEN
 from tests.sweeping import sampled
-from tests.visitors.test_tree import button, story
-from tests.visitors.visitors import Visitor, browsing
-from tests.visitors.walk import REPAIRS, possible, press
+from tests.visitors.tree import button, story
+from tests.visitors.try_it import accept, run_of, try_it
+from tests.visitors.walk import REPAIRS
 from tests.walk.lessons import LESSONS
-
-pytestmark = pytest.mark.ci
 
 PHRASES = json.loads((Path(__file__).parents[2] / "static/i18n/en/later/detour.json").read_bytes())
 DRAWN = {
@@ -44,41 +34,6 @@ NOT_JUST_NOW = {
     f"actions.why.{it}" for it in ("no-leader", "no-follower", "all-ask", "proposing", "nothing-chosen")
 } | {"note.snapshot.no-money"}
 """The reasons for a grey button that the picture shows, and that pass as the run goes on."""
-
-
-@pytest.fixture(scope="module")
-def browser():
-    with browsing() as running:
-        yield running
-
-
-@lru_cache(maxsize=1)
-def run_of(lesson):
-    return run_lesson(read_lesson(HOME / lesson))
-
-
-def try_it(browser, lesson, step=None, picture="", share=1, show=()):
-    """Return a visitor who has left the lesson where a step ends, by default the first, or after
-    a share of its time."""
-    run, settings = run_of(lesson), Settings()
-    span, config = next(it for it in run.spans if step in (it.step.id, None)), run.lesson.config
-    given = [entry for entry in run.line.journal if entry[0] < span.end.seq]
-    line = Timeline.replay(config, given, span.end.seq, span.end.time, settings.max_events)
-    if share < 1:
-        time = span.start.time + int(share * (span.end.time - span.start.time))
-        line = line.fork(sum(event.time <= time for event in line.events(1, line.head)), time)
-    room = Room(Record.begin("r", {}, line, TOKEN, settings.max_branches), settings, Metrics(), TOKEN)
-    room.tree.current.playing = False
-    shown = ",".join(show or span.step.show or config.services[:1])
-    visitor = Visitor(room, browser, shown + (picture and f"&picture={picture}"), led=True)
-    assert not picture or visitor.look_until(lambda: "tree-queue" in visitor.page.names.values(), 2000)
-    browser.draw(ask="leaveLesson", step={"plain": run.lesson.about.plain})
-    return visitor
-
-
-def accept(visitor, name):
-    labels = {its_name: label for label, its_name in possible(visitor).items()}
-    return press(visitor, labels[name])
 
 
 def refusal_of(sim, commands):
@@ -260,7 +215,6 @@ def test_a_sloppy_write_goes_to_a_stand_in_when_all_replicas_are_down(browser):
     assert visitor.look_until(lambda: " at n4" in str(browser.draw(ask="offers").get("still")), 5)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("step", "is_told"), [("unclean", True), ("return", False)])
 def test_kafka_tells_a_loss_until_a_later_record_is_acknowledged(browser, step, is_told):
     visitor = try_it(browser, "kafka-unclean", step)
@@ -268,7 +222,6 @@ def test_kafka_tells_a_loss_until_a_later_record_is_acknowledged(browser, step, 
     assert ("has been lost" in visitor.page.caption) == is_told
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("lesson", "step", "node", "repair", "words"),
     [
@@ -286,7 +239,6 @@ def test_a_repair_tells_what_becomes_of_the_open_request(browser, lesson, step, 
     assert visitor.untrue == {}
 
 
-@pytest.mark.slow
 def test_an_answer_is_not_given_to_the_question_of_the_lesson(browser):
     visitor = try_it(browser, "ordered-delivery", "fifo", share=0.4)
     visitor.look_for(1)

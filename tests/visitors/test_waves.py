@@ -9,26 +9,17 @@ from typing import Any
 import pytest
 
 from tests.sweeping import sampled
-from tests.visitors.arranger import Arranger
+from tests.visitors.arranger import Arranger, asking
+from tests.visitors.inviting import enter
 from tests.visitors.sequences import Experimenter
-from tests.visitors.test_arranging import asking
-from tests.visitors.test_invitations import enter
-from tests.visitors.test_stories import arrive, watch_until
 from tests.visitors.visitors import FRAME, Browser, Visitor, browsing
-
-pytestmark = pytest.mark.ci
+from tests.visitors.watching import arrive, watch_until
 
 SERVICES = ("2pc", "3pc", "paxos", "multi-paxos", "raft", "zookeeper")
 PICTURES = [*product([(1366, 472), (960, 472), (390, 484)], ["ring", "lined"])]
 ROUTINE = {"Ping", "Pong", "Heartbeat", "HeartbeatReply"}
 NEW_SESSION = {"Connect", "Connected"}
 """The sentence about a request also stands for these."""
-
-
-@pytest.fixture(scope="module")
-def browser() -> Iterator[Browser]:
-    with browsing() as running:
-        yield running
 
 
 def settled(browser: Browser, service: str, speed: str = "read") -> Experimenter:
@@ -55,7 +46,7 @@ def rests(browser: Browser, it: Experimenter) -> Iterator[None]:
     """Step through a story, and yield wherever it waits before its end."""
     visitor = it.visitor
     while True:
-        assert visitor.look_until(lambda: visitor.page.is_over or browser.draw(ask="waits"), 30)
+        assert visitor.look_until(lambda: visitor.page.is_over or visitor.page.waits, 30)
         if visitor.page.is_over:
             return
         yield
@@ -66,9 +57,8 @@ def parked(browser: Browser) -> list[dict[str, Any]]:
     return [it for it in browser.draw(ask="air")["flights"] if it["state"] == "parked" and it["isOpen"]]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
-    ("service", "is_fault"), [*product(SERVICES, [False]), *product(SERVICES[3:], [True])]
+    ("service", "is_fault"), sampled([*product(SERVICES, [False]), *product(SERVICES[3:], [True])], 1)
 )
 def test_step_stops_on_every_kind_of_message_that_changes_a_server(browser, service, is_fault):
     it = settled(browser, service, "wait")
@@ -102,7 +92,7 @@ def test_an_entry_flies_from_shelf_to_shelf_and_the_picture_rests_on_the_result(
 
 
 @pytest.mark.parametrize(
-    ("service", "button"), [("raft", "crash-leader"), ("paxos", "duel"), ("2pc", "transfer")]
+    ("service", "button"), sampled([("raft", "crash-leader"), ("paxos", "duel"), ("2pc", "transfer")], 2)
 )
 def test_pause_never_takes_the_picture_back(browser, service, button):
     it = settled(browser, service)
@@ -139,7 +129,7 @@ def test_back_in_a_pause_parks_the_messages_of_the_sentence_again_and_they_can_b
     assert "x=8 was certain to be lost" in visitor.said[-1]
 
 
-@pytest.mark.parametrize("speed", ["read", "wait"])
+@pytest.mark.parametrize("speed", sampled(["read", "wait"], ["wait"]))
 def test_a_follower_sees_the_messages_where_the_driver_does(browser, speed):
     driver = arrive(browser, "raft", speed=speed)
     with browsing() as other:

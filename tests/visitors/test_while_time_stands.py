@@ -6,24 +6,14 @@ import pytest
 
 from tests.judge.runs import LIVE
 from tests.sweeping import sampled
-from tests.visitors.arranger import Arranger
-from tests.visitors.test_arranging import asking
-from tests.visitors.test_going_back import shown_branch
-from tests.visitors.visitors import browsing
-
-pytestmark = pytest.mark.ci
+from tests.visitors.arranger import Arranger, asking
+from tests.visitors.settling import shown_branch
 
 TREE = "zookeeper&picture=tree"
 TABS = [*LIVE, TREE]
 PLACES = range(4)
 TIMED = {"interrupt-write", "cut-at-precommit", "crash-after-precommit"}
 """Buttons that give their commands at several moments, and so go on at once, or say why they cannot."""
-
-
-@pytest.fixture(scope="module")
-def browser():
-    with browsing() as running:
-        yield running
 
 
 def press(it: Arranger, place: int) -> None:

@@ -2,21 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
 import pytest
 
 from app.sim.config import ClusterConfig
 from tests.rooms.people import make_room
-from tests.visitors.test_stories import arrive, line_of
-from tests.visitors.visitors import Browser, Visitor, browsing
+from tests.sweeping import sampled
+from tests.visitors.visitors import Browser, Visitor
 from tests.visitors.walk import possible, press
-
-
-@pytest.fixture(scope="module")
-def browser() -> Iterator[Browser]:
-    with browsing() as running:
-        yield running
+from tests.visitors.watching import arrive, line_of
 
 
 def ask_why(visitor: Visitor, browser: Browser, kind: str, node: str) -> list[str]:
@@ -36,7 +29,7 @@ def ask_why(visitor: Visitor, browser: Browser, kind: str, node: str) -> list[st
     return answer
 
 
-@pytest.mark.parametrize("service", ["raft", "multi-paxos", "zookeeper"])
+@pytest.mark.parametrize("service", sampled(["raft", "multi-paxos", "zookeeper"], ["multi-paxos"]))
 def test_a_crown_is_explained_by_its_election_whatever_came_later(browser: Browser, service: str) -> None:
     visitor = arrive(browser, service)
     crash = press(visitor, "Crash the leader")
@@ -51,11 +44,14 @@ def test_a_crown_is_explained_by_its_election_whatever_came_later(browser: Brows
 
 @pytest.mark.parametrize(
     ("service", "label", "last"),
-    [
-        ("raft", "Write a value", "It is committed"),
-        ("multi-paxos", "Write a value", "It is committed"),
-        ("zookeeper", "Create a znode", "COMMIT"),
-    ],
+    sampled(
+        [
+            ("raft", "Write a value", "It is committed"),
+            ("multi-paxos", "Write a value", "It is committed"),
+            ("zookeeper", "Create a znode", "COMMIT"),
+        ],
+        1,
+    ),
 )
 def test_an_entry_is_explained_by_its_own_write(
     browser: Browser, service: str, label: str, last: str

@@ -4,7 +4,7 @@
  * sends and what it shows.
  */
 
-import {createInterface} from 'node:readline';
+import {messages, say} from './lines.js';
 import {Clock, makeContext} from '../judge/theatre.js';
 import {OrderJudge} from '../judge/order.js';
 import {StoryJudge} from '../judge/stories.js';
@@ -12,6 +12,7 @@ import {air, reduceMotion} from './air.js';
 import {controls, look} from './controls.js';
 import {frame, frames} from './overlaps.js';
 import {mountParts, soon} from './parts.js';
+import {openTab} from './surroundings.js';
 import * as tryIt from './try-it.js';
 import {sends} from '../../static/js/core/events.js';
 import {playerOf} from '../../static/js/room/actions/common.js';
@@ -62,12 +63,11 @@ class Socket {
 document.addEventListener = globalThis.addEventListener = () => {};
 globalThis.history = /** @type {any} */ ({replaceState() {}});
 globalThis.WebSocket = /** @type {any} */ (Socket);
-globalThis.matchMedia = /** @type {any} */ (() => ({matches: false, addEventListener() {}}));
 
 class Visitor {
   /** @param {any} room what it runs, and its configuration @param {string} show */
   static async enter(room, show) {
-    globalThis.sessionStorage?.clear(); // each visitor has a new tab
+    openTab();
     globalThis.location = /** @type {any} */ ({search: `?show=${show}`, href: `http://room/?show=${show}`});
     wanted.clear();
     const clock = new Clock();
@@ -128,6 +128,7 @@ class Visitor {
       action: plan && openAction?.origin.actions[0],
       end,
       rests: Boolean(player?.beat && restsBeforeRetry(player.beat) && player.state.name === 'waiting' && player.pace() !== 'wait'),
+      waits: player?.state.name === 'waiting',
       state: playhead.activity.name,
       looks_back: !playhead.shown.live,
       untrue: this.judge.look(),
@@ -188,7 +189,6 @@ function touchable(ctx) {
   return relevantOf(figures, ofStage, shown.time, () => false).filter(({glyph}) => !glyph.small).map(({m}) => m);
 }
 
-const waits = ({playhead: {player}}) => player.state.name === 'waiting';
 const timers = ({hands, playhead}) => Object.keys(playhead.shown.view.nodes).filter(id => hands.timerOf(id));
 const isAtRest = ({playhead: {player}}) => player.hasMoved;
 const tab = ({showing}) => showing.names;
@@ -216,10 +216,9 @@ const misplaced = ctx => [...(visitor.order ??= new OrderJudge(ctx)).wrong];
 
 /** @type {Visitor} */ let visitor;
 /** What is asked of the page besides a picture. */
-const ANSWERS = {air, reduceMotion, frame, frames, shot, ...tryIt, beats, why, controls, look, copies, cost, blocked, figure, journey, misplaced, touchable, waits, timers, mode, isAtRest, tab, asQuietRoom, prediction, otherEnding, title};
-for await (const line of createInterface({input: process.stdin})) {
-  const frame = JSON.parse(line);
+const ANSWERS = {air, reduceMotion, frame, frames, shot, ...tryIt, beats, why, controls, look, copies, cost, blocked, figure, journey, misplaced, touchable, timers, mode, isAtRest, tab, asQuietRoom, prediction, otherEnding, title};
+for (const frame of messages()) {
   if (frame.enter) visitor = await Visitor.enter(frame.enter, frame.show);
   const answer = (await ANSWERS[frame.ask]?.(visitor.ctx, frame)) ?? (await visitor.draw({heard: [], ms: 0, ...frame}));
-  console.log(JSON.stringify(answer));
+  say(answer);
 }

@@ -19,13 +19,15 @@ from app.server.errors import body_of
 from app.sim.describe import describe_services
 from app.sim.errors import Refused
 from app.sim.trace import encode
-from tests.node import NODE
+from tests.node import started
 from tests.rooms.people import TOKEN, Person
 
 Control = tuple[str, Any]
 """An action of the page and its target, such as `("node.crash", "n1")`."""
 FRAME = 0.1
 """Wall seconds between two pictures."""
+STILL_FRAME = 0.25
+"""The same while page and room have nothing new. It is the longest frame that a page plays in full."""
 
 
 @dataclass
@@ -53,6 +55,8 @@ class Seen:
     """The first and the last event of the commands whose story this page tells."""
     end: int = 0
     """The virtual time of their conclusion."""
+    waits: bool = False
+    """Whether the story waits for a press."""
     rests: bool = False
     """Whether the story waits before a retry, although the pace is not *Step*."""
     state: str = ""
@@ -91,8 +95,7 @@ class Browser:
 
 @contextmanager
 def browsing(script: str = "visitor.js", options: tuple[str, ...] = ()) -> Iterator[Browser]:
-    command = [str(NODE), *options, str(Path(__file__).parent / script)]
-    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as process:
+    with started(Path(__file__).parent / script, *options, text=True) as process:
         yield Browser(process)
         assert process.stdin
         process.stdin.close()
@@ -118,6 +121,7 @@ class Visitor(Person):
         self.service = service
         self._browser = browser
         self._wanted: list[str] = []
+        self._is_still = False
         config = room.config
         token = TOKEN if drives else ""
         entered = {"token": token, "services": describe_services(config), "config": {"speed": config.speed}}
@@ -128,19 +132,23 @@ class Visitor(Person):
         self._draw(enter=entered | {"story": story, "lang": lang}, show=service)
         self.look_until(lambda: self.page.shown > 0 or room.tree.current.timeline.head == 0)
 
-    def look(self, press: str = "", control: Control | None = None) -> None:
+    def look(self, press: str = "", control: Control | None = None, seconds: float = FRAME) -> None:
         """Let time go on until the next picture, after one button or one other control was pressed."""
         if self.page.rests and self.passes_rests and not press:
             control = control or ("time.go", None)
-        self.room.tick(FRAME)
+        self.room.tick(seconds)
         heard, self.raw = self.raw, []
-        self.seconds += FRAME
-        self._draw(heard=heard, press=press, control=control, ms=FRAME * 1000)
+        self.seconds += seconds
+        self._draw(heard=heard, press=press, control=control, ms=seconds * 1000)
         if self.goes_on and (press or control):
             self.goes_on = False
             self.look()
             if self.room.audience.branch_shown_to(self.viewer).arrangement:
                 self.look(control=("time.go", None))
+
+    def look_on(self, most_seconds: float = STILL_FRAME) -> None:
+        """Only watch the next picture, which is further away while nothing happens."""
+        self.look(seconds=max(FRAME, min(STILL_FRAME, most_seconds)) if self._is_still else FRAME)
 
     def press_without_drawing(self, label: str) -> None:
         """Press a button, and let page and room talk for a while in which no picture is drawn."""
@@ -185,7 +193,7 @@ class Visitor(Person):
         """Look on until that is so, for so many seconds at most, and return whether it is."""
         end = self.seconds + patience
         while not is_there() and self.seconds < end:
-            self.look()
+            self.look_on(end - self.seconds)
         return is_there()
 
     def _draw(self, **frame: Any) -> None:
@@ -193,7 +201,10 @@ class Visitor(Person):
         self._wanted = drawn.pop("wanted")
         for text in drawn.pop("sent"):
             self._hear(text)
-        self.page = page = Seen(**drawn)
+        before, self.page = self.page, (page := Seen(**drawn))
+        is_asked = frame.get("press") or frame.get("control")
+        is_same = (page.caption, page.state, page.is_over) == (before.caption, before.state, before.is_over)
+        self._is_still = is_same and page.time == before.time and not (is_asked or self.raw or self._wanted)
         if page.caption and [page.caption] != self.said[-1:]:
             self.said.append(page.caption)
         self.untrue |= dict.fromkeys(page.untrue, page.caption)

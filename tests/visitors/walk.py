@@ -9,7 +9,7 @@ from typing import Any
 
 from app.sim.trace import Event
 from protocols.registry import protocol_of
-from tests.visitors.visitors import FRAME, Seen, Visitor
+from tests.visitors.visitors import Seen, Visitor
 
 REPAIRS = ("restart", "restart-all", "heal", "resume", "honest")
 """Invitations that come once something is broken."""
@@ -100,19 +100,20 @@ def press(visitor: Visitor, label: str) -> Pressed:
     if pressed.interrupts and visitor.page.action:
         pressed.earlier = line.events(visitor.page.action[0], line.head)
     given, head, said = len(visitor.given), line.head, len(visitor.said)
-    frames: list[Seen] = []
+    frames: list[tuple[float, Seen]] = []
+    began = visitor.seconds
     visitor.look(label)
     while True:
         page = visitor.page
         pressed.notices += page.notices
-        frames.append(page)
+        frames.append((visitor.seconds - began, page))
         has_concluded = page.conclusion and page.action and page.action[1] > head
         is_refused = pressed.notices and len(visitor.given) == given
-        if has_concluded or is_refused or len(frames) * FRAME > PATIENCE_SECONDS:
+        if has_concluded or is_refused or visitor.seconds - began > PATIENCE_SECONDS:
             break
-        visitor.look()
+        visitor.look_on()
     pressed.commands, pressed.said = visitor.given[given:], visitor.said[said:]
-    pressed.caption, pressed.seconds = page.caption, len(frames) * FRAME
+    pressed.caption, pressed.seconds = page.caption, visitor.seconds - began
     if has_concluded:
         line = visitor.room.audience.branch_shown_to(visitor.viewer).timeline
         reached = min(page.shown, line.head)  # the picture is ahead of the room
@@ -124,18 +125,17 @@ def press(visitor: Visitor, label: str) -> Pressed:
     return pressed
 
 
-def _measure(pressed: Pressed, frames: list[Seen]) -> None:
-    """Find the longest silence, and when each mark was first shown."""
+def _measure(pressed: Pressed, frames: list[tuple[float, Seen]]) -> None:
+    """Find the longest silence, and when each mark was first shown. Each frame comes with its seconds."""
     busy_until = 0.0
-    for number, (before, now) in enumerate(pairwise(frames), 2):
-        seconds = number * FRAME
+    for (_, before), (seconds, now) in pairwise(frames):
         if now.caption != before.caption:
             busy_until = seconds + len(now.caption.split()) / WORDS_PER_SECOND
         if now.time != before.time:
             busy_until = max(busy_until, seconds)
         pressed.longest_silence = max(pressed.longest_silence, seconds - busy_until)
     for e in (e for e in pressed.events if e.service == pressed.service):
-        shown = next((number for number, frame in enumerate(frames, 1) if frame.time >= e.time), len(frames))
+        shown = next((seconds for seconds, frame in frames if frame.time >= e.time), pressed.seconds)
         for rule, _ in e.why:
             known = protocol_of(e.service).rules.get(rule)
-            pressed.marks.setdefault(known.mark if known else "", shown * FRAME)
+            pressed.marks.setdefault(known.mark if known else "", shown)
