@@ -15,7 +15,7 @@ from app.pictures.picture import Moment, Size, drawing
 from app.sim.previews import full_run
 from app.sim.scenario import load_scenario
 from app.texts import catalogue
-from tests.judge.runs import NODE
+from tests.node import NODE
 from tests.sweeping import sampled
 
 pytestmark = pytest.mark.ci

@@ -6,7 +6,7 @@ from app.rooms import wire
 from app.sim.errors import Refused
 from app.sim.timeline import Timeline
 from tests.rooms.people import Person, join, make_room
-from tests.visitors.test_stories import live_room
+from tests.visitors.rooms import live_room
 
 MARK = wire.Mark("command", "", ("crash n1",))
 

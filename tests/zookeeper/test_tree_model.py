@@ -20,9 +20,9 @@ from app.web.ensembles import _look
 from app.web.znodes import outline_of
 from protocols.registry import client_of
 from protocols.zookeeper.shell.commands import COMMANDS
+from tests.node import NODE
 from tests.rooms.people import make_room
 from tests.sweeping import sampled
-from tests.visitors.visitors import NODE
 
 LINES = [
     "create @ x", "create @ x", "create -e @ y", "create -s -e @ z", "create -c @", "set @ new",
