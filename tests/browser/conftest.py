@@ -249,22 +249,3 @@ def visit(browser: Browser, host: Host) -> Iterator[Visitor]:
     yield visitor
     visitor.leave()
     assert not visitor.complaints
-
-
-Js = Callable[..., Any]
-
-
-@pytest.fixture(scope="package")
-def modules(browser: Browser, served: Served) -> Iterator[Js]:
-    """Runs the body of an async function in which `m('core/reduce.js')` is that module."""
-    page = browser.new_page()
-    page.route("**/empty", lambda route: route.fulfill(content_type="text/html", body="<!doctype html>"))
-    page.goto(f"{served.address}/empty")
-
-    def run(body: str, arg: Any = None) -> Any:
-        return page.evaluate(
-            f"async arg => {{ const m = path => import('/static/js/' + path); {body} }}", arg
-        )
-
-    yield run
-    page.close()

@@ -164,7 +164,7 @@ class LessonWalk:
         if span.step.challenge and span.step.challenge.has_moves:
             page.wait_for_selector('.lm[data-state="open"]')
             self.notes.look(page, where)
-            to_whole_room(page)  # tests/browser/test_moves.py presses its buttons
+            to_whole_room(page)  # tests/pages/test_lesson_moves.py presses its buttons
         page.wait_for_selector("body.ready .la .la-given")
         judging.begin(page)
         room = self.served.hub.rooms[room_of(page)]
