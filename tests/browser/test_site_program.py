@@ -154,12 +154,6 @@ def test_a_claim_a_lesson_and_a_level_begin_without_the_program_and_go_on_with_i
     page.wait_for_url("**#room=*")
     expect(page.locator('.node[data-node="n2"]')).to_have_accessible_name(re.compile("crashed"))
 
-    visit("/practice/rules/tired-of-waiting/")
-    page.locator("[data-verdict=unsafe]").click()
-    press_move(page, "timeout n2 decision")
-    page.locator("#compare").click()
-    expect(page.locator(".lv-saving .saves")).to_contain_text("self.ask(")
-
     visit("/lessons/raft-election/", HELD_BACK)  # *Try it* takes commands while the program starts
     page.locator(".l-dots li").last.click()
     page.locator(".l-leave").click()
@@ -172,6 +166,12 @@ def test_a_claim_a_lesson_and_a_level_begin_without_the_program_and_go_on_with_i
     page.evaluate("releaseProgram()")
     page.wait_for_function(HAS_STATUSES, arg={first: "up", second: "crashed"})
     assert not host.archives_after_snapshot()
+
+    page = visit("/practice/rules/tired-of-waiting/", anew=True)
+    page.locator("[data-verdict=unsafe]").click()
+    press_move(page, "timeout n2 decision")
+    page.locator("#compare").click()
+    expect(page.locator(".lv-saving .saves")).to_contain_text("self.ask(")
 
 
 def test_an_unlikely_move_shows_how_far_the_program_has_loaded_and_the_next_page_has_it(visit, host):
