@@ -8,7 +8,6 @@ from tests.browser.sizes import viewport
 from tests.people.desk import (
     button,
     caption,
-    choose_answer,
     go_on,
     next_part,
     press,
@@ -51,8 +50,17 @@ def comes_into_window(part, seconds=2):
 
 
 def expect_sentence(page, words):
-    comes_into_window(page.locator(".stage-area .caption-words:visible", has_text=words).last)
+    sentence = page.locator(".stage-area .caption-words:visible", has_text=words).last
+    pass_time(page, until=sentence)
+    pass_time(page, 2)
+    expect(sentence).to_be_in_viewport(ratio=0.95)
     expect(page.locator(".k-bar-bottom")).not_to_be_in_viewport()
+
+
+def explore(page):
+    press(page, "class.plan.explore")
+    page.wait_for_selector('.role:has-text("your own copy")', state="attached")
+    pass_time(page, 1)
 
 
 def check_reflow(page):
@@ -79,6 +87,10 @@ def test_the_window_goes_from_question_to_run_to_verdict_and_follows_a_detour(op
     comes_into_window(ada.locator(".k-verdict"), seconds=10)
     pass_time(ada, 7)
     expect(ada.locator(".k-verdict")).to_be_in_viewport(ratio=0.95)
+    explore(ada)
+    press(ada, "class.return")
+    expect(ada.locator(".k-state.out")).to_have_count(0)
+    comes_into_window(ada.locator(".k-verdict"), seconds=10)
     press(lead, "class.step.explain")
     comes_into_window(ada.locator(".k-why .k-piece").first)
 
@@ -86,14 +98,15 @@ def test_the_window_goes_from_question_to_run_to_verdict_and_follows_a_detour(op
     expect_sentence(ada, "n3 is down")
     expect(ada.get_by_text(text("class.aside"), exact=True)).to_be_in_viewport(ratio=1)
     go_on(lead, "class.predict.ask")
-    comes_into_window(ada.get_by_role("heading", name="Who will lead"))
-    choose_answer(ada, "No server")
+    comes_into_window(ada.locator(".k-asked h2", has_text="leader"))
+    ada.locator(".k-way").first.press("Enter")
     reveal(lead)
     expect(lead.locator(".k-asked .k-results")).to_be_visible()
     go_on(lead, "story.go")
-    expect_sentence(ada, "asks for votes")
+    expect(caption(lead)).not_to_contain_text("n3 is down")
+    expect_sentence(ada, caption(lead).inner_text())
     tell_to_the_end(lead)
-    comes_into_window(ada.locator(".k-truth", has_text="Right answer: Another server"), seconds=12)
+    comes_into_window(ada.locator(".k-verdict"), seconds=12)
     press(lead, "class.step.explain")
     comes_into_window(ada.locator(".k-why .k-piece").first)
 
@@ -112,8 +125,9 @@ def test_the_window_returns_to_the_class_after_keys_a_hand_and_exploring(open_pa
     said = lead.locator(".k-caption").inner_text()
     expect_sentence(ada, said)
 
-    press(ada, "class.plan.explore")
-    pass_time(ada, until=ada.locator("body.exploring"))
+    explore(ada)
+    button(ada, "actions.time.back").press("Enter")
+    expect_sentence(ada, "")
     press(ada, "class.return")
     expect_sentence(ada, said)
     for key in ("Space", "PageDown"):
@@ -130,9 +144,7 @@ def test_the_window_returns_to_the_class_after_keys_a_hand_and_exploring(open_pa
     held.say(LEAD, Ask("choices", "Too fast?", ("Yes", "No")))
     comes_into_window(ada.locator(".k-asked h2"))
     ada.keyboard.press("Enter")
-    press(ada, "class.plan.explore")
-    pass_time(ada, until=ada.locator("body.exploring"))
-    pass_time(ada, 1)
+    explore(ada)
     expect(ada.locator('.exploring [data-node="n3"] .body')).to_be_in_viewport()
     assert not times_heard(ada, text("actions.why.choose-node"))
 
@@ -153,11 +165,6 @@ def test_each_part_comes_into_the_window_and_nothing_covers_the_focus(open_page,
     press(lead.locator('[data-screen="0/votes/why"]'), "storyboard.jump")
     comes_into_window(ada.locator(".k-verdict"))  # a quick explanation does not pass over it
     comes_into_window(ada.locator(".k-why .k-piece").first, seconds=6)
-    press(ada, "class.plan.explore")
-    pass_time(ada, until=ada.locator("body.exploring"))
-    press(ada, "class.return")
-    expect(ada.locator(".k-state.out")).to_have_count(0)
-    comes_into_window(ada.locator(".k-verdict"))
 
     next_part(held)
     comes_into_window(ada.get_by_role("heading", name="Raft", exact=True))

@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 from app.teach.classes.events import LEAD, Ask, End
 from tests.browser.pages import barriers
 from tests.browser.sizes import LAPTOP, PROJECTOR, WIDE, viewport
-from tests.people.desk import button, go_to_screen, next_part
+from tests.people.desk import button, caption, go_to_screen, next_part
 from tests.people.held import crash, on_plan
 from tests.people.lectures import BY_A_BUTTON, TWO_LEADERS, experiment, slide, steps
 from tests.people.spoken import MAGNIFIED, scrolls_sideways
@@ -100,7 +100,7 @@ def test_a_lessons_pictures_have_room_on_wall_and_desk(open_page, served):
         expect(page.locator(".plan .plan-label")).to_be_in_viewport(ratio=1)
     lead.set_viewport_size(viewport(WIDE))
     next_part(held)
-    expect(lead.locator(".node .spare").first).to_be_attached()
+    expect(caption(lead)).to_contain_text("bicycle shop")
     crash(lead, "n1")
     expect(wall.locator(".k-detour")).to_be_visible()
     expect(wall.locator('[data-node="n4"] .body')).to_have_css("stroke-dasharray", re.compile("px"))
