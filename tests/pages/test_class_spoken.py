@@ -3,6 +3,7 @@
 import pytest
 
 from app.teach.classes import session
+from tests.browser.sizes import viewport
 from tests.people.desk import (
     begin,
     button,
@@ -18,7 +19,6 @@ from tests.people.desk import (
 from tests.people.held import CONTEXT, crash, on_lesson, on_plan, tell_to_the_end
 from tests.people.lectures import (
     BREAK,
-    LAPTOP_MAGNIFIED,
     QUESTION,
     SLIDE,
     expect_focus_in,
@@ -27,12 +27,20 @@ from tests.people.lectures import (
     seen,
     times_heard,
 )
-from tests.people.spoken import LISTENING, spoken, wait_to_hear
+from tests.people.spoken import LISTENING, MAGNIFIED, spoken, wait_to_hear
 from tests.simulated.expect import expect
 
 
 def listen(page):
     page.evaluate(f"() => {{{LISTENING}}}")
+    return page
+
+
+def magnified(held):
+    """A simulated page never outgrows its window by itself."""
+    page = held.phone("Ada", script=LISTENING)
+    page.set_viewport_size(viewport(MAGNIFIED))
+    page.evaluate("void Object.defineProperty(document.documentElement, 'scrollHeight', {value: 1000})")
     return page
 
 
@@ -145,8 +153,7 @@ def test_a_reveal_and_two_detours_are_heard_in_order_and_nothing_flashes(open_pa
 
 def test_a_detour_from_a_revealed_question_is_told_in_order_at_400_percent(open_page, served):
     held = on_lesson(open_page, served, "raft-election", "crash")
-    lead, ada = held.lead, held.phone("Ada", script=LISTENING)
-    ada.set_viewport_size(LAPTOP_MAGNIFIED)
+    lead, ada = held.lead, magnified(held)
     lead.keyboard.press("x")
     ada.locator(".k-way").first.press("Enter")
     wait_to_hear(ada, "Your answer")
@@ -268,8 +275,7 @@ def test_escape_closes_a_students_forms_and_leaving_lowers_the_hand(open_page, s
 
 def test_the_logs_close_up_gives_way_to_escape_and_to_a_verdict(open_page, served):
     held = on_lesson(open_page, served, "raft-replication", "told")
-    lead, ada = held.lead, held.phone("Ada")
-    ada.set_viewport_size(LAPTOP_MAGNIFIED)
+    lead, ada = held.lead, magnified(held)
     begin(held)
     crash(lead, "n3")
     press(lead, "class.predict.ask")
