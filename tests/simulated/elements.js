@@ -1,6 +1,7 @@
 /** What pages need of an element, and happy-dom lacks. Nothing is laid out: whatever is rendered is as large as the window. */
 
 import {Element, HTMLCanvasElement, HTMLDialogElement, HTMLElement, HTMLInputElement, HTMLSelectElement, OffscreenCanvas, PropertySymbol, SVGElement} from 'happy-dom';
+import ValidityState from 'happy-dom/lib/validity-state/ValidityState.js';
 import {tabStops} from './input.js';
 import {topLayer} from './selectors.js';
 import {forgetStyles, isRendered, isVisible} from './styles.js';
@@ -88,6 +89,15 @@ HTMLSelectElement.prototype[PropertySymbol.updateSelectedness] = function (optio
 };
 
 define(HTMLInputElement.prototype, {webkitdirectory: false});
+
+/** happy-dom takes a remainder, by which 100 is no multiple of 0.01. */
+Object.defineProperty(ValidityState.prototype, 'stepMismatch', {
+  get() {
+    const {localName, type, value, min, step} = this.element;
+    const steps = (Number(value) - Number(min)) / Number(step || 1);
+    return localName === 'input' && type === 'number' && value !== '' && Math.abs(steps - Math.round(steps)) > 1e-7;
+  },
+});
 
 const {close} = HTMLDialogElement.prototype;
 const openers = new WeakMap();
