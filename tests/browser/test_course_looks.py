@@ -7,6 +7,7 @@ from itertools import chain
 import pytest
 from PIL import Image
 
+from app.learn.practice.registry import KINDS
 from app.teach.exams.items import Options
 from app.teach.exams.markup import macros
 from app.teach.exams.variants import make_exam
@@ -105,6 +106,33 @@ def test_every_view_of_a_course_has_no_barriers_and_fits_at_400_percent(open_pag
         assert page.evaluate(MISFITS) == [], page.url
 
 
+def print_an_exam(page, served):
+    dress(page, WIDE)
+    page.goto(f"{served.address}/paper")
+    expect(page.locator("#language")).to_be_enabled()
+    page.get_by_label("Variants", exact=True).fill("1")
+    page.get_by_label("Seed").fill("5")
+    with page.expect_popup() as opened:
+        page.get_by_role("button", name="Open for printing").click()
+    sheets = opened.value
+    expect(sheets.locator("article:visible")).to_have_count(len(KINDS))  # the key is not shown yet
+    sheets.get_by_label("Worked solutions").check()
+    sheets.emulate_media(media="print")
+    sizes = sheets.locator("article").evaluate_all(SHEETS)
+    assert max(height for height, _, _ in sizes) < LETTER_HEIGHT_PX, "each question fits on one sheet"
+    assert {(wider, breaks) for _, wider, breaks in sizes} == {(0, "avoid")}
+
+    options = Options(seed=5, variants=2, questions=24)
+    stems = "".join(macros(options).stem(item) for items in make_exam(options) for item in items)
+    sheets.goto("about:blank")
+    sheets.emulate_media(media="screen")
+    sheets.set_viewport_size(viewport((280, 600)))
+    sheets.set_content(f"<body style='font: 15px sans-serif'>{stems}")
+    assert sheets.evaluate("document.documentElement.scrollWidth") == 280, (
+        "a quiz tool's pictures fit a phone"
+    )
+
+
 def test_a_whole_image_becomes_a_slide_and_comes_back_and_an_exam_fits_its_paper(
     open_page, served, computing_here
 ):
@@ -127,26 +155,4 @@ def test_a_whole_image_becomes_a_slide_and_comes_back_and_an_exam_fits_its_paper
     expect(page.locator(".fs-card img").last).to_have_js_property("naturalWidth", 40)
     check_looks(page, (WIDE, ""), (PHONE, ""))
 
-    dress(page, WIDE)
-    page.goto(f"{served.address}/paper")
-    expect(page.locator("#language")).to_be_enabled()
-    page.get_by_label("Variants", exact=True).fill("1")
-    page.get_by_label("Seed").fill("5")
-    with page.expect_popup() as opened:
-        page.get_by_role("button", name="Open for printing").click()
-    sheets = opened.value
-    sheets.get_by_label("Worked solutions").check()
-    sheets.emulate_media(media="print")
-    sizes = sheets.locator("article").evaluate_all(SHEETS)
-    assert max(height for height, _, _ in sizes) < LETTER_HEIGHT_PX, "each question fits on one sheet"
-    assert {(wider, breaks) for _, wider, breaks in sizes} == {(0, "avoid")}
-
-    options = Options(seed=5, variants=2, questions=24)
-    stems = "".join(macros(options).stem(item) for items in make_exam(options) for item in items)
-    sheets.goto("about:blank")
-    sheets.emulate_media(media="screen")
-    sheets.set_viewport_size(viewport((280, 600)))
-    sheets.set_content(f"<body style='font: 15px sans-serif'>{stems}")
-    assert sheets.evaluate("document.documentElement.scrollWidth") == 280, (
-        "a quiz tool's pictures fit a phone"
-    )
+    print_an_exam(page, served)

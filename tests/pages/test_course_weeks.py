@@ -99,7 +99,7 @@ def test_marks_come_from_elsewhere_and_go_to_a_platform(open_page, served):
     page.locator("#send [name=column]").select_option(label="Exam")
     expect(page.locator("#send li")).to_have_text([re.compile("Ada Lovelace"), re.compile("Grace Hopper")])
     page.get_by_label("Into the column").select_option(label="Mark")
-    assert "2026002,Alan Turing,70\n" in downloaded(page, save)
+    assert "2026002,Alan Turing,70\r\n" in downloaded(page, save)
 
 
 def test_the_search_for_tasks_offers_only_what_matches(open_page, served):

@@ -267,6 +267,7 @@ def test_a_text_that_cannot_be_read_offers_the_notation_of_its_kind(open_page):
     page = open_page("/practice/own", PHONE, ready=False)
     page.wait_for_selector("#own-board input")
     page.locator("#own-text").fill("P gets a message with the vector [4, 2, 1]. What is its clock then?")
+    expect(page.locator("#own-status")).to_contain_text(re.compile("recognised|turned into a board"))
     expect(page.locator("#own-kind")).to_have_value("clocks")
     page.get_by_text("Input format").click()
     expect(page.locator("#own-syntax")).to_contain_text("One process per line")

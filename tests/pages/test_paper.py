@@ -3,6 +3,8 @@
 import io
 from zipfile import ZipFile
 
+import httpx
+
 from app.learn.practice.registry import KINDS
 from tests.simulated.expect import expect
 
@@ -16,6 +18,9 @@ def test_a_teacher_prints_an_exam_and_downloads_the_same_one(open_page):
     expect(page.locator("#problem")).to_have_text("Choose at least one skill.")
 
     page.get_by_role("button", name="All or none").click()
+    expect(page.locator("[name=skill]:checked")).to_have_count(len(KINDS))
+    page.get_by_role("button", name="All or none").click()
+    page.get_by_label("Who can be elected?").check()
     page.get_by_label("Variants", exact=True).fill("2")
     page.get_by_label("Seed").fill("5")
     page.get_by_text("Your own questions").click()
@@ -24,8 +29,13 @@ def test_a_teacher_prints_an_exam_and_downloads_the_same_one(open_page):
     assert name == "exam-5-paper.zip"
     assert ZipFile(io.BytesIO(content)).namelist() == ["variant-A.html", "variant-B.html", "key.html"]
 
-    page.get_by_role("button", name="Open for printing").click()
-    count = len(KINDS) + 1
-    expect(page.locator("article")).to_have_count(2 * 2 * count)
-    expect(page.locator("article:visible")).to_have_count(2 * count)
-    expect(page.locator("article:visible").last).to_contain_text(f"/ 3{count}. Why <b>odd</b>?")
+    sheets = []
+
+    async def keep(respond):
+        sheets.append(await respond())
+        return httpx.Response(204)  # the sheets need a layout
+
+    with page.routed("POST /paper/exam", keep):
+        page.get_by_role("button", name="Open for printing").click()
+    assert sheets[0].text.count("<article") == 8, "two questions in two variants, and in the key"
+    assert "Why &lt;b&gt;odd&lt;/b&gt;?" in sheets[0].text
