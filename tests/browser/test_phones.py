@@ -5,11 +5,12 @@ from playwright.sync_api import expect
 
 from app.learn.lessons.paths import paths, stops_of
 from app.learn.lessons.rounds import ROUNDS
+from tests.browser.clock import pass_time
 from tests.browser.pages import barriers, dress
 from tests.browser.phone import Phone
-from tests.browser.sizes import LAPTOP, PHONE, PHONES, SIDEWAYS, SMALL_PHONE
+from tests.browser.sizes import PHONE, PHONES, SIDEWAYS, SMALL_PHONE
 from tests.learn.invent.test_guide import WINNING
-from tests.people.controls import drawn, text_of
+from tests.people.controls import drawn
 from tests.people.held import on_lesson
 from tests.people.learner import WAITING
 from tests.people.moves import outwait_double_press
@@ -153,12 +154,11 @@ def test_a_student(open_page, served, name, size, lang):
     while not phone.has(".k-way"):
         phone.look(is_playing=not phone.has(".k-asked"))
         held.lead.keyboard.press("PageDown")
-        drawn(held.lead)
+        pass_time(held.lead, 0.25)  # until the server has answered
+        drawn(page)
     phone.look(is_playing=False)
     phone.tap(".k-way:last-child")
     expect(page.locator(".k-way:last-child")).to_have_attribute("aria-pressed", "true")
-    dress(held.lead, LAPTOP)
-    expect(held.lead.get_by_role("button", name=text_of("class.end"))).to_be_in_viewport(ratio=1)
     phone.expect_no_faults()
 
 
