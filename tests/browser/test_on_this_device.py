@@ -23,15 +23,15 @@ def refuse(*_):
 
 
 def crash_by_hasty_presses(page, served):
-    """In a shared room, the first press is made in the copy, and the others are dropped."""
+    """In a shared room, the first press starts the copy, and the others take their turn in it."""
     room = served.hub.rooms[served.make(protocol="raft", time=1_000_000)["id"]]
     page.goto(f"{served.address}/rooms/{room.id}")
     expect(page.locator(".ready .invitation[data-action$=crash-leader]")).to_be_enabled()
     buttons = page.locator(".invitation-list .invitation")
     buttons.evaluate_all("all => [2, 0, 1, 0].forEach(i => all[i].click())")
+    pass_time(page, 0, until=page.locator(".node.crashed"))
+    pass_time(page, until=page.locator(".caption-words", has_text="No side has a majority"))
     expect(page.locator(".node.crashed")).to_have_count(1)
-    expect(page.locator(".caption-words")).to_contain_text("leader")
-    expect(page.locator(".invitation", has_text="Heal")).to_have_count(0)
     assert len(room.tree) == 1
 
 
