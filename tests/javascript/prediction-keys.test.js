@@ -10,6 +10,7 @@ import {prediction as ofPaxos} from '../../static/js/lenses/paxos/predictions.js
 import raft from '../../static/js/lenses/raft.js';
 import {prediction as ofRaft} from '../../static/js/lenses/raft/predictions.js';
 import {circumstancesOf} from '../../static/js/lenses/shared/predictions/circumstances.js';
+import {survival} from '../../static/js/lenses/shared/predictions/survival.js';
 import zab from '../../static/js/lenses/zab.js';
 import {prediction as ofZooKeeper} from '../../static/js/lenses/zookeeper/predictions.js';
 import {keyOf, lensOf, momentOf} from './hand-made.js';
@@ -165,6 +166,8 @@ test('a transfer needs every node, and one in doubt needs somebody who knows', (
     [[node(), node(), node()], {sides: 'n1 n2|n3'}, 'commits: no, commits.no'],
     [[node(), node('', {refusing: true}), node()], {}, null],
     [[node('w'), node(), node()], {down: ['n3']}, null],
+    [[node(), node(), node()], {down: ['n3'], nodes: {n2: {trap: true}}}, null],
+    [[node(), node(), node()], {down: ['n3'], network: {manual: true}}, null],
     [[node('c'), DOUBTER, node('c')], {}, 'learns: yes, learns.coordinator'],
     [[node('c'), DOUBTER, DOUBTER], {sides: 'n1 n2|n3'}, 'learns: no, learns.no'],
     [[node('c'), DOUBTER, node('c')], {down: ['n1']}, 'learns: no, learns.no'],
@@ -199,4 +202,33 @@ test('the question about a transfer’s outcome says how far it has come, and on
     [{}, {termination: 'course'}].map(it => ask(it, voted).choices.join()),
     ['commit,abort,blocked', 'commit,abort,blocked,split'],
   );
+});
+
+test('the question whether a write survives has all three choices, and names the timing that it assumes', () => {
+  const racing = [
+    ['Accept', 'n1', 'n2'],
+    ['Prepare', 'n3', 'n2'],
+  ];
+  for (const [answer, params, flying, said] of [
+    [{truth: 'yes', reason: 'majority'}, {}, [], 'yes any entry'],
+    [{reason: 'open', assumes: 'leader'}, {node: 'n1', newer: ['n2']}, [], 'either leader entry,newer,led'],
+    [{truth: 'no', reason: 'replaced'}, {node: 'n1', newer: ['n2']}, [], 'no any stale'],
+    [
+      {truth: 'yes', reason: 'winner', assumes: 'leader'},
+      {node: 'n1', value: 'blue'},
+      [],
+      'yes proposer reaches,first',
+    ],
+    [{truth: 'no', reason: 'unsent', assumes: 'copies'}, {value: 'blue'}, racing.slice(1), 'no copies unaccepted'],
+    [{reason: 'open', assumes: 'copies'}, {node: 'n1', value: 'blue'}, racing, 'either any reaches,proposed'],
+  ]) {
+    const {
+      truth,
+      choices,
+      circumstances,
+      params: {timing},
+    } = survival({...answer, params: {newer: [], ...params}}, momentOf(PAXOS, [IDLE], {flying}));
+    assert.equal(`${truth} ${timing.phrase.split('.')[2]} ${circumstances.map(it => it.key)}`, said);
+    assert.deepEqual(choices, ['yes', 'no', 'either']);
+  }
 });

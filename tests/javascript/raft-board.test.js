@@ -147,3 +147,39 @@ test('each voter’s note is its vote in the candidate’s term, or its latest r
   );
   assert.deepEqual(slotsOf(moment, followed), {label: 'beat.slots.votes', node: 'n1', need: 3, names: ['n1', 'n2']});
 });
+
+test('an earlier request of the same client, or another client’s, is not the one that it waits for', () => {
+  const others = [{serial: 0}, {client: 'c2'}].map(change => ({term: 2, command: {...PUT, ...change}}));
+  assert.equal(write(five(server('leader', others))).at, 0);
+});
+
+test('a leader’s own entry is open until it is committed, and stuck without a majority', () => {
+  const entry = (commitIndex, down) => {
+    const {at, failed} = RAFT.operations(
+      momentOf(RAFT, five(server('leader', [OLD, {term: 2}], {commitIndex})), {down}),
+    ).find(it => it.key === 'entry 2 2');
+    return [at, failed];
+  };
+  const most = ['n3', 'n4', 'n5'];
+  assert.deepEqual(
+    [entry(1), entry(1, most), entry(2, most)],
+    [
+      [1, false],
+      [1, true],
+      [3, false],
+    ],
+  );
+});
+
+test('in a lesson, a running server says what it has dropped since the step began', () => {
+  const moment = momentOf(
+    RAFT,
+    [[NEW], [OLD], [NEW]].map(log => server('follower', log)),
+    {down: ['n3']},
+  );
+  moment.start = momentOf(RAFT, Array(3).fill(server('follower', [OLD])));
+  assert.deepEqual(
+    RAFT.board(moment, null).rows.map(it => it.note?.text),
+    ['board.dropped(x=1)', undefined, undefined],
+  );
+});

@@ -139,6 +139,8 @@ test('a holder’s crash frees the lock only after expiry, and a leaver wakes on
     ['order', 'c2', {}, null],
     ['crash', 'c1', {queue: [1]}, null],
     ['crash', 'c2', {queue: [1, 2]}, null],
+    ['crash', 'c1', {queue: [1, 2]}, 'tree.lock: tree.after-expiry, tree.lock'],
+    ['crash', 'c2', {watches: [{...CHAIN[1], client: 'c1'}]}, null],
     ['crash', 'c1', {clients: {c3: {...program(3, WAITS), requests: [{}]}}}, null],
     ['crash', 'c2', {clients: {c1: {...program(1, HAS), wakes: {1: 2099}}}}, null],
     ['crash', 'c2', {clients: {c1: {...program(1, HAS), wakes: {1: 2100}}}}, 'tree.notified: tree.one, tree.notified'],

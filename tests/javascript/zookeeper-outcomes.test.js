@@ -98,3 +98,18 @@ test('a program’s watch on a missing znode is shown only while it waits for it
   assert.deepEqual(watchesInUse({...state, output: [{text: 'c1 waits'}]}), ['/b', '/c']);
   assert.deepEqual(watchesInUse({...state, output: [{text: '[zk: 0] stat -w /a'}]}), ['/a', '/b', '/c']);
 });
+
+test('a shell’s line that has asked for no write changes nothing, once it is over', () => {
+  const said = client =>
+    conclusion([], {
+      first: ['program-begins', {name: 'zk'}],
+      earlier: {shell: {count: 1}},
+      client: {shell: {count: 2}, ...client},
+    });
+  assert.deepEqual([{}, {shell: {count: 1}}, {typing: true}, {lines: ['ls /']}].map(said), [
+    'unchanged',
+    null,
+    null,
+    null,
+  ]);
+});
