@@ -6,11 +6,10 @@ from collections import Counter
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.clock import pass_time
-from tests.browser.pages import dress, settled
+from tests.browser.pages import dress
 from tests.browser.parts import departures, roles_and_names, unnamed_controls
 from tests.browser.sizes import LAPTOP, WIDE
-from tests.people.controls import drawn, open_layers, switch_details
+from tests.people.controls import open_layers, switch_details
 from tests.people.hands import STEP_PACE
 from tests.people.spoken import FOCUS_FAULT
 from tests.people.stages import add_writes, enter_table, with_writes
@@ -54,11 +53,7 @@ def table_stands_in_for_the_board(page):
 
 
 def read_cell_is_outlined(page):
-    pass_time(page, 1)
-    settled(page)
-    enter_table(page, *TO_FIRST_WRITE)
-    drawn(page)
-    settled(page)
+    enter_table(page, *TO_FIRST_WRITE[1:])
     cell = page.locator(".column[data-key='2'] .board-cell[data-label-of=n2] rect").bounding_box()
     outline = page.locator(".board-text").bounding_box()
     for start, size in (("x", "width"), ("y", "height")):
@@ -95,6 +90,8 @@ def test_the_read_cell_is_in_sight_in_every_view_and_each_server_is_named_once(o
     logs_fill_a_magnified_window(page)
     table_stands_in_for_the_board(page)
     dress(page, WIDE)
+    page.reload()
+    page.wait_for_selector(".ready .board-cell")
     read_cell_is_outlined(page)
     add_writes(room, 14)
     expect(page.locator(".node[data-node=n1]")).to_have_accessible_name(re.compile("18 log entries"))

@@ -61,11 +61,10 @@ def colours(picture):
 
 
 def pasted(page):
-    """Return what Ctrl+V gives, by way of the title."""
-    title = page.locator("dialog [name=title]")
-    title.fill("")
-    title.press("ControlOrMeta+V")
-    return title.input_value()
+    """Return what Ctrl+V gives."""
+    page.locator("dialog[open]").evaluate("it => it.appendChild(document.createElement('textarea')).focus()")
+    page.keyboard.press("ControlOrMeta+V")
+    return page.locator(":focus").evaluate("field => (field.remove(), field.value)")
 
 
 def check_svg(page):
@@ -107,7 +106,7 @@ def test_an_experiment_is_copied_and_saved_as_pictures_with_its_title(open_page,
     page.get_by_role("button", name=TEXTS["share.link.copy"]).click()
     expect(page.locator(".p-said")).to_contain_text("Copied")
     link = link_in(page)
-    assert link.startswith(pasted(page) or "nothing")
+    assert pasted(page) == link
     page.locator("dialog [name=title]").fill("Fig\x02ure\uffff <b>8</b> 🙂")
     page.get_by_text(TEXTS["share.more"]).click()
     for check in checks:

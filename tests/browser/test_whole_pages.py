@@ -33,6 +33,8 @@ SMALLEST = (320, 640)
 CHINESE = re.compile("[\u4e00-\u9fff]")
 KEYS = re.compile(r"\b(?:home|pages|compare|museum|mutant|law|protocol)\.[a-z0-9][\w.-]*|\{\w+\}")
 """How a text looks that is not there."""
+EMPTY_HALLS = "document.querySelectorAll('details:not([open]) > :not(summary)').forEach(it => it.remove())"
+"""Nobody sees what is in a closed hall, but axe would go through it."""
 ODD_PARTS = """() => {
   for (const [tag, height, corner] of [['button', 33, 5], ['p', 29, 15], ['p', 99, 7]]) {
     const part = document.body.appendChild(document.createElement(tag));
@@ -67,7 +69,10 @@ def test_a_page_is_whole_in_both_languages(open_page, path):
     the_keyboard_reaches_every_way_in(page)
     if path in LOOKED_AT:
         page.locator(LOOKED_AT[path]).first.wait_for()
-        has_no_barriers(page, ignoring=("minor", "moderate") if path == "/" else ())
+        if path in ("/compare", "/museum"):
+            page.evaluate(EMPTY_HALLS)
+        looks = (PROJECTOR, "dark"), (PHONE, "dark"), (WIDE, "light")
+        check_looks(page, *looks, ignoring=("minor", "moderate") if path == "/" else ())
     if path == "/outage":
         form, points = (page.locator(it).bounding_box() for it in ("#o-form", ".o-dots.answered"))
         assert form["x"] + form["width"] < points["x"], "the sliders stand beside the chart"
@@ -89,11 +94,3 @@ def the_keyboard_reaches_every_way_in(page):
     page.keyboard.press("Tab")
     second = page.locator(".top-parts a").nth(1).get_attribute("href")
     assert page.evaluate("document.activeElement.getAttribute('href')") == second
-
-
-def has_no_barriers(page, ignoring):
-    """What is in a closed hall nobody sees, but axe goes through it."""
-    page.evaluate(
-        "document.querySelectorAll('details:not([open]) > :not(summary)').forEach(it => it.remove())"
-    )
-    check_looks(page, (PROJECTOR, "dark"), (PHONE, "dark"), (WIDE, "light"), ignoring=ignoring)

@@ -53,7 +53,7 @@ def test_while_more_leaders_crash_it_speaks_of_those_that_have(open_page):
         asked.append(respond)
         return await (respond() if len(asked) == 1 else asyncio.Event().wait())
 
-    page.link.routes["POST /api/outage"] = only_the_first
+    page.link.routes["POST /api/outage$"] = only_the_first
     page.get_by_role("button", name="ZooKeeper").click()
     expect(page.locator(".o-more")).to_contain_text("The longest of 100 lasted")
 
@@ -113,8 +113,7 @@ def test_a_model_is_broken_mended_and_opened(open_page):
 
 def test_the_map_leads_to_its_models(open_page):
     page = open_page("/models", ready=False, locale="zh-CN")
-    page.locator(".md-node:visible", has_text="因果一致").click()
-    page.wait_for_url("**#causal")
+    expect(page.locator(".md-node:visible", has_text="因果一致")).to_have_attribute("href", "#causal")
     expect(page.locator("#causal h2")).to_have_text("因果一致")
 
 

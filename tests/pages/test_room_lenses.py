@@ -222,7 +222,7 @@ def test_a_replica_without_a_version_holds_a_hollow_apple(open_page, make_room):
 
 def test_the_scrubber_marks_what_happened_to_the_services_on_stage(open_page):
     marked = open_page("/healthz", ready=False).evaluate("""async () => {
-        const m = path => importModule(`/static/js/${path}`).then(it => it.namespace ?? it);
+        const m = path => importModule(`/static/js/${path}`);
         const {Playhead} = await m('core/playhead.js');
         const {Store} = await m('core/store.js');
         const {Scrubber} = await m('room/views/transport-scrubber.js');

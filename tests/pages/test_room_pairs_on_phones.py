@@ -44,7 +44,9 @@ def test_a_phone_tells_one_half_then_the_other_and_then_compares(open_page, serv
 
     from_menu(author.page, "Share")
     link = author.page.locator("dialog textarea[readonly]").input_value()
-    assert read_until(enter(link.removeprefix(served.address)), BLOCKS) == ["2pc", "3pc"]
+    reader = enter(link.removeprefix(served.address))
+    reader.begun()
+    assert read_until(reader, BLOCKS) == ["2pc", "3pc"]
 
 
 def test_two_protocols_on_a_phone_offer_to_crash_the_leader(open_page, served):

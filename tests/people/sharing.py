@@ -46,5 +46,5 @@ def sentences_of(frame):
         position = slider.input_value()
         slider.press("ArrowRight")
         drawn(frame)
-        if slider.input_value() == position:
+        if (slider.input_value(), frame.locator(".caption-words").inner_text()) == (position, words):
             return said
