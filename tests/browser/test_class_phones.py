@@ -7,7 +7,7 @@ from app.teach.classes.events import LEAD, Ask
 from app.teach.classes.wording import Wording
 from tests.browser.pages import barriers, dress
 from tests.browser.sizes import PHONE, SMALL_PHONE, viewport
-from tests.people.desk import answer_practice, button, go_on, next_part, press, reveal
+from tests.people.desk import answer_practice, button, go_on, next_part, press, reveal, reveal_unanswered
 from tests.people.held import begun, crash, on_plan
 from tests.people.lectures import LAPTOP_MAGNIFIED, QUESTION, steps
 from tests.people.rooms import Room
@@ -78,11 +78,19 @@ def test_a_prediction_leaves_a_phone_room_for_its_picture(open_page, served):
     assert question.locator(".k-given").bounding_box()["height"] > 1
 
 
+def expect_both_columns_of_a_snapshot_beside_its_verdict(held, ada):
+    expect(ada.locator(".k-way").first).to_be_visible()
+    reveal_unanswered(held.lead)
+    expect(ada.locator(".board-alone")).to_be_visible()
+    for title in ("recorded", "on its way"):
+        expect(ada.locator(".stage-svg").get_by_text(title, exact=True)).to_be_visible()
+
+
 def test_a_small_phone_shows_all_choices_a_challenge_and_a_mistake(open_page, served):
     practice = {"kind": "practice", "minutes": 5, "skill": "raft-append"}
     elect = practice | {"skill": "raft-electable", "rule": "longer-log"}
     parts = steps("raft-election", "timers"), steps("raft-election", "majority"), practice, elect
-    held = on_plan(open_page, served, *parts)
+    held = on_plan(open_page, served, *parts, steps("snapshot", "sum"))
     lead, ada = held.lead, held.phone("Ada")
     ada.set_viewport_size({"width": 667, "height": 331})
     ada.route("**/later/student.json*", lambda route: None)
@@ -116,3 +124,5 @@ def test_a_small_phone_shows_all_choices_a_challenge_and_a_mistake(open_page, se
     mistake = ada.locator(".pq-option:is(.wrong, .missed)").first
     expect(mistake).to_be_in_viewport(ratio=0.9)
     assert mistake.locator("> .pq-state").bounding_box()["width"] > 20  # its word can be read
+    next_part(held)
+    expect_both_columns_of_a_snapshot_beside_its_verdict(held, ada)

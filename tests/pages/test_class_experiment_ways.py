@@ -131,8 +131,11 @@ def test_share_adds_an_experiment_to_a_new_plan_and_then_to_the_same(open_page, 
 
 
 def test_a_story_is_added_to_the_plan_reworded_and_run_without_a_vote(open_page, served):
-    held = teach(open_page, served, editor_of(open_page, served, SLIDE))
-    lead = held.lead
+    lead = open_page("/healthz", LAPTOP, ready=False, motion="reduce")
+    plan = {"version": 1, "title": {"en": "Mine"}, "parts": [SLIDE]}
+    key = lead.request("POST", "/api/plans", json={"plan": plan}).json()["key"]  # so it is this teacher's
+    lead.goto(f"/plan#{key}")
+    held = teach(open_page, served, lead)
     held.begin()
     tab(lead, "Raft").click()
     large_button(lead, "crash-leader").click()

@@ -261,20 +261,12 @@ def shell(lead, wall, _):
     expect(wall.locator(".zt-inset")).to_be_visible()
 
 
-def snapshot(lead, _, ada):
-    reveal_unanswered(lead)
-    expect(ada.locator(".board-alone")).to_be_visible()
-    for title in ("recorded", "on its way"):
-        expect(ada.locator(".stage-svg").get_by_text(title, exact=True)).to_be_visible()
-
-
 def test_a_lessons_picture_shows_its_conclusion_only_after_the_reveal(open_page, served):
     asked = {
         committed_entry: steps("raft-replication", "answer"),
         laws: steps("safety-liveness", "slow"),
         lanes: steps("consistency-models", "sequential"),
         shell: steps("zk-znodes", "failed"),
-        snapshot: steps("snapshot", "sum"),
     }
     held = on_plan(open_page, served, *asked.values())
     lead, wall, ada = held.lead, held.projector(), held.phone("Ada")

@@ -281,7 +281,7 @@ def test_homework_from_another_device_and_the_class_afterwards(open_page, served
     for address, classes in ((f"{served.address}/teach", "#classes li"), (editor, ".taught-classes li")):
         lead.goto(address)
         if address == editor:
-            button(lead, "plan.more.held").click()
+            button(lead, "plan.more.taught").click()
         expect(lead.locator(classes).first).to_contain_text("2 students")
     lead.locator(".taught-classes a").click()
     expect(lead.locator(".k-grid thead th")).to_contain_text(["Students", "Q1", "Q2", "Q3", "C1"])

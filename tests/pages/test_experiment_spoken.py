@@ -21,6 +21,7 @@ from tests.people.spoken import LISTENING, spoken, wait_to_hear
 from tests.released.stored import EXPERIMENTS
 from tests.simulated.expect import expect
 
+pytestmark = pytest.mark.settings(live_seed=7)  # n3 leads Raft
 QUESTION = "What if “store x=8” reaches only n2, and n3 crashes?"
 IS_OFFERED = f"wanted => {CONTEXT}.hands.isOffered === wanted"
 
