@@ -12,9 +12,8 @@ from playwright.sync_api import expect
 
 from tests.browser.sizes import LAPTOP
 from tests.people.controls import from_menu
-from tests.people.hands import STEP_PACE
 from tests.people.rooms import Room
-from tests.people.sharing import TEXTS, WHOLE_RUN, frame_address, link_in
+from tests.people.sharing import TEXTS, arrange_example, frame_address, link_in
 from tests.people.stages import write_on_playground
 from tests.people.znodes import TREE, forgetful_room
 from tests.sweeping import sampled, split
@@ -72,7 +71,7 @@ def check_svg(page):
     file = saved(page, "SVG")
     drawing, words = file.decode(), "".join(fromstring(file).itertext())
     assert "Figure <b>8</b> 🙂" in words
-    assert [it for it in ("reaches only", "crashes", "waiting") if it not in words] == []
+    assert [it for it in ("reaches only", "n3 crashes", "waiting") if it not in words] == []
     assert "term 2" not in words
     assert drawing.count("textLength") == drawing.count('lengthAdjust="spacingAndGlyphs"') > 0
     assert not re.search(r"class=|var\(|<style>(?!@font-face)|color\(", drawing)
@@ -100,8 +99,9 @@ def check_video(page):
 @pytest.mark.needs("rsvg-convert")
 @pytest.mark.parametrize("checks", split([check_svg, check_png, check_video], [check_svg, check_png]))
 def test_an_experiment_is_copied_and_saved_as_pictures_with_its_title(open_page, checks):
-    page = open_page(f"/open?show=raft#e={WHOLE_RUN}", LAPTOP, script=STEP_PACE + PLAIN_HTTP + SPY)
-    page.locator(".what-if h2").wait_for()
+    author = arrange_example(open_page, PLAIN_HTTP + SPY)
+    author.go()
+    page = author.page
     from_menu(page, "Share")
     page.get_by_role("button", name=TEXTS["share.link.copy"]).click()
     expect(page.locator(".p-said")).to_contain_text("Copied")

@@ -46,6 +46,7 @@ def test_a_phone_tells_one_half_then_the_other_and_then_compares(open_page, serv
     link = author.page.locator("dialog textarea[readonly]").input_value()
     reader = enter(link.removeprefix(served.address))
     reader.begun()
+    expect(reader.page.locator(".stage-box.focus .caption-words")).to_contain_text("c1 asks n1")
     assert read_until(reader, BLOCKS) == ["2pc", "3pc"]
 
 

@@ -10,7 +10,16 @@ from app.web.experiment_links import read_experiment
 from tests.browser.sizes import LAPTOP, PHONE
 from tests.people.controls import from_menu, skip_to_result
 from tests.people.hands import STEP_PACE, Hands
-from tests.people.sharing import NO_PICTURES, STOP, TEXTS, WHOLE_RUN, frame_address, link_in, sentences_of
+from tests.people.sharing import (
+    NO_PICTURES,
+    STOP,
+    TEXTS,
+    WHOLE_RUN,
+    arrange_example,
+    frame_address,
+    link_in,
+    sentences_of,
+)
 from tests.people.znodes import TREE, forgetful_room, znode
 from tests.simulated.expect import expect
 
@@ -28,14 +37,7 @@ MAX_LINK_LENGTH = 500
 @pytest.fixture
 def author(open_page):
     """Has arranged the guide's example, and has not gone on."""
-    hands = Hands(open_page("/live?show=raft", LAPTOP, script=STEP_PACE, motion="reduce"))
-    hands.start_over()
-    hands.press("write")
-    hands.stop_at("store x")
-    hands.lose("→ n1", "→ n4", "→ n5")
-    hands.server("n3")
-    hands.timer("n4")
-    return hands
+    return arrange_example(open_page)
 
 
 @pytest.fixture

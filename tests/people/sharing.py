@@ -3,7 +3,9 @@
 import re
 
 from app.texts import catalogue
+from tests.browser.sizes import LAPTOP
 from tests.people.controls import drawn
+from tests.people.hands import STEP_PACE, Hands
 
 TEXTS = catalogue("en", "share", "whatif")
 
@@ -48,3 +50,15 @@ def sentences_of(frame):
         drawn(frame)
         if (slider.input_value(), frame.locator(".caption-words").inner_text()) == (position, words):
             return said
+
+
+def arrange_example(open_page, script=""):
+    """In a cluster that n3 leads, mark what the guide's example asks, and do not go on."""
+    hands = Hands(open_page("/live?show=raft", LAPTOP, script=STEP_PACE + script, motion="reduce"))
+    hands.start_over()
+    hands.press("write")
+    hands.stop_at("store x")
+    hands.lose("→ n1", "→ n4", "→ n5")
+    hands.server("n3")
+    hands.timer("n4")
+    return hands
