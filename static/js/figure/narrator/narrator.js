@@ -73,11 +73,14 @@ export class Narrator {
     return told ?? SILENCE;
   }
 
-  /** What the marks ask. They can come before the module that words them.
+  /** What the marks ask. They can come before the module that words them. A recording has a beat that does.
    * @param {RemarkPlayer} remarks @param {Speech} last @returns {Speech|undefined} */
-  question({moment}, last) {
-    if (!this.readMarks) return this.ctx.playhead.arrangement?.length && last.kind === 'beat' ? last : undefined;
-    const parts = this.readMarks(moment.view);
+  question(remarks, last) {
+    if (!this.readMarks) {
+      if (!this.ctx.playhead.arrangement?.length || last.kind !== 'beat') return undefined;
+      return this.sentence(remarks, last)?.parts.length ? undefined : last;
+    }
+    const parts = this.readMarks(remarks.moment.view);
     return parts ? {kind: 'beat', parts, source: ''} : undefined;
   }
 
