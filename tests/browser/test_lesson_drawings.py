@@ -5,7 +5,7 @@ import re
 
 from playwright.sync_api import expect
 
-from tests.browser.pages import barriers, dress
+from tests.browser.pages import barriers
 from tests.browser.sizes import LAPTOP, PHONE
 from tests.people.controls import at_rest
 from tests.people.learner import lesson, to_the_end, with_stored
@@ -36,20 +36,15 @@ def test_clocks_show_nothing_that_is_still_to_come_and_spare_servers_are_outline
 
 
 def test_a_challenge_shows_its_solution_in_a_frame_and_takes_a_drag_for_a_move(open_page, served):
-    page = open_page(address_of(served, "raft-partition/depose"), LAPTOP, motion="reduce")
+    page = open_page(address_of(served, "raft-election/majority"), LAPTOP)
     play(page)
-    at_rest(page, "document.querySelector('.node[data-node=n3]').getBoundingClientRect()")
-    page.get_by_role("button", name="A hint").press("Enter")
-    while not page.get_by_role("button", name="Show the solution").count():
-        page.get_by_role("button", name="Another hint").press("Enter")
-    assert barriers(page) == []
-    page.get_by_role("button", name="Show the solution").press("Enter")
-    solution = page.frame_locator(".la-solution iframe")
-    solution.locator(".node").first.wait_for()
-    solution.get_by_role("slider").press("End")
-    expect(solution.locator(".links .bar, .cut-link").first).to_be_attached()
-    page.locator(".la-solution header button").click()
+    for name in ("A hint", "Another hint", "Another hint", "Show the solution"):
+        page.get_by_role("button", name=name).press("Enter")
+    expect(page.frame_locator(".la-solution iframe").locator(".node.crashed")).to_have_count(3)
 
+    page.emulate_media(reduced_motion="reduce")
+    page.goto(served.address + address_of(served, "raft-partition/depose"))
+    play(page)
     at_rest(page, "document.querySelector('.node[data-node=n3]').getBoundingClientRect()")
     right, left = (page.locator(f'.node[data-node="{it}"] .body').bounding_box() for it in ("n3", "n4"))
     page.mouse.move(left["x"] - 60, left["y"] - 15)
@@ -59,13 +54,20 @@ def test_a_challenge_shows_its_solution_in_a_frame_and_takes_a_drag_for_a_move(o
     page.wait_for_selector('.lm:not([data-state="open"])')
     assert play(page) == "won"
 
-    dress(page, PHONE)
-    for part in (".la-task", ".lm-said", ".la-next"):
-        expect(page.locator(part)).to_be_in_viewport(ratio=1)
-    page.goto(served.address + address_of(served, "zk-znodes/make"))
+
+def test_a_challenge_fits_a_phone_and_has_no_barriers(open_page, served):
+    page = open_page(address_of(served, "break-cut/twice"), PHONE, locale="zh-CN", motion="reduce")
     play(page)
-    tree, shell = (page.locator(it).first.bounding_box() for it in (".zt-znode", ".lm-shell"))
-    assert tree["y"] < shell["y"]
+    page.get_by_role("button", name="断开 n4 和 n5").press("Enter")
+    page.wait_for_selector('.lm:not([data-state="open"])')
+    assert play(page) == "lost"
+    for part in (".la-task", ".lm-said", ".la-return"):
+        expect(page.locator(part)).to_be_in_viewport(ratio=1)
+    assert barriers(page) == []
+    page.goto(served.address + address_of(served, "zk-znodes/make"))
+    play(page, "'c1: create /made'")
+    made, shell = (page.locator(it).bounding_box() for it in ('.zt-znode[data-path="/made"]', ".lm-shell"))
+    assert made["y"] < shell["y"]
 
 
 def test_a_challenge_that_was_met_is_filmed_and_sent_to_a_friend(open_page, served):
