@@ -67,8 +67,19 @@ def _merge_answers(question: Question, event: Merge) -> Question:
         question,
         votes=tuple(_move(vote, event) for vote in question.votes),
         times=tuple(_move(times, event) for times in question.times),
+        spellings=_merge_spellings(question, event),
         practice=question.practice and _merge_round(question.practice, event),
     )
+
+
+def _merge_spellings(question: Question, event: Merge) -> dict[str, str]:
+    """Move each spelling with its answer. Otherwise a right answer would come back in the key's words."""
+    spellings = dict(question.spellings)
+    for number, vote in enumerate(question.votes):
+        typed = spellings.pop(f"{number} {event.person}", None)
+        if typed is not None and event.into not in vote:
+            spellings[f"{number} {event.into}"] = typed
+    return spellings
 
 
 def _merge_round(practice: Round, event: Merge) -> Round:
