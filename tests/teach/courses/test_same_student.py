@@ -36,10 +36,10 @@ def test_a_row_that_two_claim_is_certain_for_neither():
     assert matches_among([ADA, *claims]) == [Match("a", "ada", False), Match("b", "ada", False)]
 
 
-@for_each("number, into, certain", [("20240001", "ada", True), ("99990002", "twin", True)])
-def test_among_namesakes_only_the_number_tells(number, into, certain):
+@for_each("number, into", [("20240001", "ada"), ("99990002", "twin")])
+def test_among_namesakes_only_the_number_tells(number, into):
     rows = [ADA, Student("twin", ADA.name, "99990002", 1)]
-    assert matches_among([*rows, Student("own", ADA.name, number, joined=1)]) == [Match("own", into, certain)]
+    assert matches_among([*rows, Student("own", ADA.name, number, joined=1)]) == [Match("own", into, True)]
     assert not any(it.certain for it in matches_among([*rows, Student("own", ADA.name, joined=1)]))
 
 
