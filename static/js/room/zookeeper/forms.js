@@ -345,7 +345,8 @@ export class Forms {
         !(Number.isInteger(Number(fields.ttl)) && fields.ttl > 0 && fields.ttl <= LONGEST_TTL)
       )
         throw new Error(t('zk.form.badttl', {most: LONGEST_TTL}));
-      return this.create(join(path, name), this.data(form), fields.kind, fields.sequential, OPEN, Number(fields.ttl));
+      const isSequential = fields.sequential && fields.kind !== 'container'; // its box is hidden then, but may be ticked
+      return this.create(join(path, name), this.data(form), fields.kind, isSequential, OPEN, Number(fields.ttl));
     }
     if (id === 'watch') return {...WATCH_REQUESTS[fields.kind], path};
     if (id === 'delete') return {op: 'delete', path, version: stat.version};
