@@ -1,7 +1,6 @@
 # make run    set up what is needed and serve        make test       the basic tests: they need only Chromium
 # make class  the same, and let phones in            make test-ci    what CI adds: it installs browsers and servers
-# make test-slow  each test function that CI leaves out, with a sample of its inputs
-# make test-long  all that CI leaves out, with all inputs; AREA="teach rooms" or SHARD=2/4 runs a part
+# make test-long  further inputs for the same tests; AREA="teach rooms" or SHARD=2/4 runs a part
 # make quick  the basic tests that catch most, without a browser
 # make check  style and types                        make bench  measure, and print ratios
 # make lock   resolve the lock files anew            make clean  forget what make made
@@ -23,7 +22,7 @@ PART   := $(addprefix tests/,$(AREA)) $(if $(SHARD),--shard $(SHARD))
 unexport PYTHONDONTWRITEBYTECODE
 
 .DEFAULT_GOAL := run
-.PHONY: setup setup-dev run class site test test-ci test-slow test-long quick test-zookeeper test-kazoo test-image test-bare check types-js bench lock clean
+.PHONY: setup setup-dev run class site test test-ci test-long quick test-zookeeper test-kazoo test-image test-bare check check-python types-js bench lock clean
 
 setup: $(VENV)/.stamp-run
 setup-dev: $(VENV)/.stamp-dev
@@ -75,7 +74,7 @@ test: setup-dev
 	@$(BIN)/python -m tests.needs basic $(FONT)
 	@$(if $(FONT),FONTCONFIG_FILE="$(CURDIR)/tests/fonts/$(FONT).conf") $(PYTEST) --suite basic $(PART)
 
-test-ci test-slow test-long: test-%: setup-dev
+test-ci test-long: test-%: setup-dev
 	@$(BIN)/python -m tests.needs
 	@$(PYTEST) --suite $* $(PART)
 
@@ -104,11 +103,12 @@ test-image: setup-dev
 test-bare:
 	@tests/image/bare.sh
 
-check: setup-dev
+check: check-python types-js
+
+check-python: setup-dev
 	@$(BIN)/ruff check .
 	@$(BIN)/ruff format --check .
 	@$(BIN)/mypy
-	@$(MAKE) --no-print-directory types-js
 
 # The front end is plain JavaScript; TypeScript only reads its comments.
 types-js: setup-dev

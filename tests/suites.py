@@ -4,13 +4,12 @@ from __future__ import annotations
 
 import re
 from argparse import ArgumentTypeError
-from collections import defaultdict
 from zlib import crc32
 
 import pytest
 
-SUITES = ("basic", "ci", "long", "slow")
-"""Each test is in exactly one of the first three. `slow` is a part of `long`."""
+SUITES = ("basic", "ci", "long")
+"""Each test is in exactly one."""
 LEFT_TO_CI = (
     "tests/browser/",
     "tests/pages/",
@@ -23,8 +22,8 @@ LEFT_TO_CI = (
     "tests/teach/lti/",
 )
 """The costliest folders. `make test` has only their tests that are marked `basic`."""
-WHOLE_IN_CI = ("tests/released/", "tests/browser/test_released_storage.py")
-"""They guard what users have stored, so even their slow tests run for every change."""
+WHOLE_IN_CI = re.compile(r"^tests/released/|/test_released_")
+"""These guard what users have stored, so all their inputs run for every change."""
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -49,41 +48,32 @@ def pytest_itemcollected(item: pytest.Function) -> None:
 
 def suite_of(item: pytest.Item) -> str:
     marks = {mark.name for mark in item.iter_markers()}
-    if "slow" in marks:
-        return "ci" if item.nodeid.startswith(WHOLE_IN_CI) else "long"
+    if "long" in marks:
+        return "ci" if WHOLE_IN_CI.search(item.nodeid) else "long"
     is_costly = "ci" in marks or item.nodeid.startswith(LEFT_TO_CI)
     return "ci" if "needs" in marks or (is_costly and "basic" not in marks) else "basic"
 
 
-def slow_suite(items: list[pytest.Item]) -> set[pytest.Item]:
-    """Return a sample of each function that CI leaves out: its own sample if it has one, and otherwise its
-    first and last input. In a product of parameters, these two differ in all."""
-    functions = defaultdict(list)
-    for item in items:
-        functions[item.nodeid.partition("[")[0]].append(item)
-    chosen = set()
-    for inputs in functions.values():
-        if all(suite_of(item) == "long" for item in inputs):
-            sample = [item for item in inputs if not _is_slow_input(item)]
-            chosen.update(sample if 0 < len(sample) < len(inputs) else (inputs[0], inputs[-1]))
-    return chosen
+def _function_of(item: pytest.Item) -> str:
+    return item.nodeid.partition("[")[0]
 
 
-def _is_slow_input(item: pytest.Item) -> bool:
-    return hasattr(item, "callspec") and any(mark.name == "slow" for mark in item.callspec.marks)
+def _refuse_functions_outside_ci(items: list[pytest.Item]) -> None:
+    in_ci = {_function_of(item) for item in items if suite_of(item) != "long"}
+    if outside := sorted(set(map(_function_of, items)) - in_ci):
+        raise pytest.UsageError(f"Every test function needs an input in CI, and these have none: {outside}")
 
 
-@pytest.hookimpl(tryfirst=True)  # before -k and --shuffle, which must not change a sample
+@pytest.hookimpl(tryfirst=True)  # before -k, which could hide a function's sample
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     """A shard has whole files, so that their fixtures are made once."""
     suite, (shard, shards) = config.getoption("suite"), config.getoption("shard")
-    slow = slow_suite(items) if suite == "slow" else set()
+    if suite:
+        _refuse_functions_outside_ci(items)
 
     def is_chosen(item: pytest.Item) -> bool:
         file = item.nodeid.partition("::")[0]
-        return (item in slow or suite in (None, suite_of(item))) and crc32(
-            file.encode()
-        ) % shards == shard - 1
+        return suite in (None, suite_of(item)) and crc32(file.encode()) % shards == shard - 1
 
     config.hook.pytest_deselected(items=[item for item in items if not is_chosen(item)])
     items[:] = filter(is_chosen, items)

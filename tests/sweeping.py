@@ -1,10 +1,8 @@
 """How a rule is tried on many inputs, and how a sample of them is chosen.
 
-`make test-long` runs the tests that are marked `slow`, and `make test` or CI the others (tests/suites.py).
-`make test-slow` runs only a sample of the functions that have no input in CI. Plain `pytest FILE` runs all.
+CI runs the sample, and `make test-long` the further inputs (tests/suites.py). Plain `pytest FILE` runs all.
 
-    @pytest.mark.slow                                           # CI leaves out the whole test
-    @pytest.mark.parametrize("name", sampled(LESSONS, 2))       # a test for each input, all but two slow
+    @pytest.mark.parametrize("name", sampled(LESSONS, 2))       # a test for each input, two of them in CI
     @pytest.mark.parametrize("seeds", split(range(200), 10))    # two tests: ten seeds, and the other 190
     @for_each("seed", range(200), sample=10)                    # the same, without a loop in the test
 
@@ -29,27 +27,27 @@ def examples(few: int) -> settings:
 
 
 def sampled(inputs: Iterable[Any], sample: Sample) -> list[Any]:
-    """Return the inputs for `parametrize`, those outside the sample marked as slow. A plain tuple holds the
+    """Return the inputs for `parametrize`, those outside the sample marked `long`. A plain tuple holds the
     values of several arguments."""
     return [
-        pytest.param(*(each if type(each) is tuple else [each]), marks=[] if chosen else pytest.mark.slow)
+        pytest.param(*(each if type(each) is tuple else [each]), marks=[] if chosen else pytest.mark.long)
         for each, chosen in _choose(inputs, sample)
     ]
 
 
 def split(inputs: Iterable[Any], sample: Sample) -> list[Any]:
-    """Return two lists for `parametrize`: the sample, and the other inputs, marked as slow."""
+    """Return two lists for `parametrize`: the sample, and the other inputs, marked `long`."""
     choices = _choose(inputs, sample)
     first = pytest.param([each for each, chosen in choices if chosen], id="sample")
     rest = [each for each, chosen in choices if not chosen]
-    return [first, pytest.param(rest, id="rest", marks=pytest.mark.slow)] if rest else [first]
+    return [first, pytest.param(rest, id="rest", marks=pytest.mark.long)] if rest else [first]
 
 
 def _choose(inputs: Iterable[Any], sample: Sample) -> list[tuple[Any, bool]]:
     """Return each input with whether it is in the sample."""
     listed = list(inputs)
     assert listed, "nothing would be tried"
-    assert sample, "an empty sample: mark the whole test as slow"
+    assert sample, "an empty sample: every test function runs in CI"
     if isinstance(sample, int):
         places = {len(listed) * step // sample for step in range(sample)}
         return [(each, place in places) for place, each in enumerate(listed)]
@@ -63,7 +61,7 @@ def for_each(
 ) -> Callable[[Test], Test]:
     """Like `pytest.mark.parametrize`, but one test tries all inputs and names each that fails: where an input
     takes no time, hundreds of tests would take longer to collect and report than to run. Fixtures are made
-    once. With a sample, a second, slow test tries the other inputs."""
+    once. With a sample, a second test tries the other inputs in the long suite."""
     known = names.replace(" ", "").split(",") if isinstance(names, str) else names
     listed = list(inputs)
     assert listed, "nothing would be tried"

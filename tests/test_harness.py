@@ -53,8 +53,8 @@ def test_parameter(kind): ...
 def test_basic(): ...
 @pytest.mark.ci
 def test_ci(): ...
-@pytest.mark.slow
-def test_slow(): ...
+@pytest.mark.parametrize("n", [0, pytest.param(1, marks=pytest.mark.long)])
+def test_sweep(n): ...
 """
 
 
@@ -69,39 +69,36 @@ def test_each_test_is_in_one_suite_and_one_shard(tmp_path):
         return sorted(map(" ".join, re.findall(r"test_(\w+)\.py::test_(\w+)", listed)))
 
     basic, ci, long = (chosen("--suite", name) for name in ("basic", "ci", "long"))
-    assert basic == ["browser basic", "released basic", "released plain", "sim basic", "sim plain"]
-    assert long == ["browser slow", "sim slow"]
-    assert len({*basic, *ci, *long}) == len(basic + ci + long) == 18
+    assert basic == [
+        "browser basic",
+        *(f"{at} {it}" for at in ("released", "sim") for it in ("basic", "plain", "sweep")),
+    ]
+    assert long == ["browser sweep", "sim sweep"]
+    assert sorted(basic + ci + long) == chosen()
     shards = [chosen("--suite=ci", f"--shard={k}/3") for k in (1, 2, 3)]
     assert sorted(it for shard in shards for it in shard) == ci not in shards
-    assert chosen("--suite=long", "-m", "not browser") == ["sim slow"]
+    assert chosen("--suite=long", "-m", "not browser") == ["sim sweep"]
 
 
-SWEEPS = """
+LEFT_OUT = """
 import pytest
 from tests.sweeping import sampled
 
-@pytest.mark.slow
-def test_plain(): ...
-@pytest.mark.slow
-@pytest.mark.parametrize("n", range(9))
-def test_many(n): ...
-@pytest.mark.slow
-@pytest.mark.parametrize("n", sampled(range(9), [3, 4, 5]))
-def test_sampled(n): ...
-@pytest.mark.parametrize("n", [pytest.param(0, marks=pytest.mark.slow)])
-def test_slow_input(n): ...
+@pytest.mark.long
+def test_whole(): ...
+@pytest.mark.parametrize("n", [pytest.param(0, marks=pytest.mark.long)])
+def test_by_its_inputs(n): ...
 @pytest.mark.parametrize("n", sampled(range(9), 1))
 def test_in_ci(n): ...
 """
 
 
 @pytest.mark.ci
-def test_the_slow_suite_samples_each_function_that_ci_leaves_out(tmp_path):
-    (tmp_path / "test_a.py").write_text(SWEEPS, encoding="utf-8")
-    listed = run(tmp_path, "-p", "tests.suites", "--collect-only", "--suite=slow", "--shuffle=1").stdout
-    chosen = " ".join(sorted(re.findall(r"::test_(\S+)", listed)))
-    assert chosen == "many[0] many[8] plain sampled[3] sampled[4] sampled[5] slow_input[0]"
+def test_no_suite_runs_while_a_function_has_no_input_in_ci(tmp_path):
+    (tmp_path / "test_a.py").write_text(LEFT_OUT, encoding="utf-8")
+    done = run(tmp_path, "-p", "tests.suites", "--suite=basic")
+    assert done.returncode == pytest.ExitCode.USAGE_ERROR
+    assert re.findall(r"::test_(\w+)", done.stderr) == ["by_its_inputs", "whole"]
 
 
 def test_a_long_run_says_what_it_is_doing(pytestconfig):

@@ -1,4 +1,4 @@
-"""`make test` and `make test-long` together try each input of a sweep exactly once."""
+"""CI and `make test-long` together try each input of a sweep exactly once."""
 
 import subprocess
 import sys
@@ -29,7 +29,7 @@ def test_for_each(letter, n, tmp_path):
 
 @pytest.mark.ci
 @pytest.mark.parametrize(
-    ("marks", "tried"), [("not slow", "a2 b0 b2 c0 d0"), ("slow", "a1 a3 b1 b3 c1 c2 d1 d2")]
+    ("marks", "tried"), [("not long", "a2 b0 b2 c0 d0"), ("long", "a1 a3 b1 b3 c1 c2 d1 d2")]
 )
 def test_the_sample_and_the_rest_share_the_inputs(tmp_path, marks, tried):
     (tmp_path / "test_sweeps.py").write_text(SWEEPS)
