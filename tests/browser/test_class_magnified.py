@@ -137,9 +137,11 @@ def test_the_window_returns_to_the_class_after_keys_a_hand_and_exploring(open_pa
     button(ada, "class.hand.down").press("Shift")
     next_part(held)
     expect_sentence(ada, "nothing bad ever happens")
-    pass_time(ada, until=ada.locator(".k-panel h3").first)
-    panel, stage = (ada.locator(it).bounding_box() for it in (".k-panel", "#stage"))
-    assert panel["y"] + panel["height"] <= stage["y"] + 1
+    expect(ada.locator(".k-panel h3").first).to_be_attached()
+    panel, stage = (
+        ada.locator(it).evaluate("it => it.getBoundingClientRect()") for it in (".k-panel", "#stage")
+    )
+    assert panel["bottom"] <= stage["top"] + 1
 
     held.say(LEAD, Ask("choices", "Too fast?", ("Yes", "No")))
     comes_into_window(ada.locator(".k-asked h2"))

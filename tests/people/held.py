@@ -217,7 +217,7 @@ def skip_prediction(lead: Page) -> None:
 def tell_to_the_end(lead: Page) -> None:
     """The story of a prediction whose votes are shown, which marks its answer."""
     expect(lead.locator('body[data-prediction="story"]')).to_be_attached()
-    goes_on = f"(ctx => ctx.playhead.roomPlayer.isLast || void ctx.actions.run('story.go'))({CONTEXT})"
+    goes_on = f"() => (ctx => ctx.playhead.roomPlayer.isLast || void ctx.actions.run('story.go'))({CONTEXT})"
     lead.wait_for_function(goes_on, polling=100)
     expect(lead.locator(".k-results .right")).to_be_attached()
 
