@@ -137,7 +137,8 @@ def test_the_window_returns_to_the_class_after_keys_a_hand_and_exploring(open_pa
     button(ada, "class.hand.down").press("Shift")
     next_part(held)
     expect_sentence(ada, "nothing bad ever happens")
-    expect(ada.locator(".k-panel h3").first).to_be_attached()
+    ada.locator(".k-panel").scroll_into_view_if_needed()  # only then is it drawn
+    pass_time(ada, until=ada.locator(".k-panel .p-law").first)
     panel, stage = (
         ada.locator(it).evaluate("it => it.getBoundingClientRect()") for it in (".k-panel", "#stage")
     )

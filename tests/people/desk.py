@@ -114,7 +114,7 @@ def next_part(held: Held) -> None:
     held.until(lambda: held.screen.part != part)
     if held.screen.kind == "title":
         expect(held.lead.locator(".k-caption")).to_have_text(held.screen.title["en"])
-        held.lead.keyboard.press("PageDown")
+        main_button(held.lead).click()
         held.until(lambda: held.screen.kind != "title")
 
 
