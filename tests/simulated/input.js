@@ -66,6 +66,7 @@ export function click(aimed, {count = 1, isRight = false, pointerType = 'mouse',
 
 function focusNear(el) {
   while (el && !matcher(FOCUSABLE)(el)) el = el.parentElement;
+  pointer.focused = el && !matcher(FIELDS)(el) ? el : null;
   if (el) el.focus();
   else document.activeElement?.blur();
 }
@@ -145,6 +146,7 @@ function focused() {
 
 /** @param {string} chord such as `Control+z`, `Space` or `?` */
 export function pressKey(chord, repeat = false) {
+  pointer.focused = null;
   const [name, ...held] = chord.split(/\+(?=.)/).reverse();
   const key = name === 'Space' ? ' ' : name;
   const code = /^[a-z]$/i.test(key) ? `Key${key.toUpperCase()}` : /^\d$/.test(key) ? `Digit${key}` : name;

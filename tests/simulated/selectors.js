@@ -38,7 +38,7 @@ const adapter = {
   isHovered: el => el.contains(pointer.over),
 };
 
-export const pointer = {/** @type {Element|null} */ over: null};
+export const pointer = {/** @type {Element|null} */ over: null, /** @type {Element|null} */ focused: null};
 /** The dialogs that are modal and the popovers that are open. */
 export const topLayer = new WeakSet();
 
@@ -46,7 +46,7 @@ const isFocused = el => el === document.activeElement;
 /** A locator's own pseudo-classes are added to these. @type {Record<string, string|((el: any, text?: string) => boolean)>} */
 export const pseudos = {
   focus: isFocused,
-  'focus-visible': isFocused,
+  'focus-visible': el => isFocused(el) && el !== pointer.focused,
   'focus-within': el => el.contains(document.activeElement),
   checked: ':is-checked', // only an alias can replace an alias
   'is-checked': el => Boolean(el.checked ?? el.selected),
