@@ -93,7 +93,7 @@ def test_a_read_that_misses_is_found_by_clicking(open_page):
     page = open_page("/foundations", ready=False)
     apples = page.locator("#apples")
     expect(apples.locator(".f-so")).to_contain_text("at least 1 in common")
-    apples.get_by_label("Read from R").fill("1")
+    apples.get_by_role("slider", name="Read from R").fill("1")
     expect(apples.locator(".f-so")).to_contain_text("read sets of size 1, 1 would miss the write (33.3 %)")
     expect(apples.locator(".f-so")).to_contain_text("returns the old value")
     apples.get_by_label("Read from n1").click()

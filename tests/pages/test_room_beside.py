@@ -25,7 +25,7 @@ def test_with_details_the_tree_stands_beside_the_ring_and_marks_a_new_znode(open
     page.get_by_role("button", name=text_of("invitation.create")).click()
     skip_to_result(page)
     expect(page.locator("#panel-znodes [data-marked=true]", has_text="hello-")).to_be_visible()
-    expect(page.get_by_role("treeitem", name="hello-", selected=True)).to_be_visible()
+    expect(page.get_by_role("treeitem", name="hello-")).to_have_attribute("aria-selected", "true")
     page.locator(".panel-close").click()
     page.get_by_role("button", name="Raft", exact=True).click()
     page.get_by_role("button", name="ZAB", exact=True).click()
