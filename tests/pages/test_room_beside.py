@@ -42,7 +42,6 @@ def test_who_opens_the_shell_types_there_and_letters_are_no_shortcuts(open_page,
     expect(page.locator("#z-line")).to_be_focused()
     page.keyboard.type("create /a hello")
     page.keyboard.press("Enter")
-    skip_to_result(page)
     expect(page.locator(".z-screen")).to_contain_text("Created /a")
     page.locator("#stage").click()
     page.evaluate("document.activeElement.blur()")
