@@ -267,8 +267,7 @@ def test_homework_from_another_device_and_the_class_afterwards(open_page, served
     link = ada.get_by_label(text("class.seat.link"), exact=True).input_value()
     laptop = open_page(link[link.index("/class/") :], ready=False)
     expect(laptop.locator(".k-mine")).to_contain_text(text("class.question.yours", value="All"))
-    for page in (ada, laptop):
-        page.close()
+    laptop.close()
     absent = open_page(f"/join?code={held.session.class_facts.code}", PHONE, ready=False)
     absent.locator("#name").fill("Ada")
     absent.locator("#enter:enabled").click()
