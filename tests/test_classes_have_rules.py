@@ -13,6 +13,7 @@ ONLY_NAMES = {
     *("p-timers", "pe-board", "pe-lanes", "s-devices", "z-notices", "z-request"),
 }
 """These need no rules."""
+OPERATING = ("browser", "pages", "people", "walk")
 
 
 def read(*patterns):
@@ -21,11 +22,8 @@ def read(*patterns):
 
 def test_each_class_in_markup_has_a_rule_or_is_looked_for():
     markup = read("templates/**/*.html", "static/js/**/*.js")
-    selectors = "".join(
-        (
-            markup | read("static/css/*.css", "tests/browser/*.py", "tests/browser/*.js", "tests/walk/*.py")
-        ).values()
-    )
+    users = read("static/css/*.css", "tests/browser/*.js", *(f"tests/{it}/*.py" for it in OPERATING))
+    selectors = "".join((markup | users).values())
     known = ONLY_NAMES | set(re.findall(rf"\.({PREFIXED})", selectors))
     lost = [
         f"{file.relative_to(ROOT)}: {name}"

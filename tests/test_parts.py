@@ -1,4 +1,4 @@
-"""The parts of all pages are of one set, static/css/parts.css; tests/browser/test_parts.py measures them."""
+"""All pages use the parts of static/css/parts.css. tests/browser/test_whole_pages.py measures them."""
 
 from __future__ import annotations
 

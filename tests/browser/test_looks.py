@@ -120,9 +120,7 @@ def test_a_room_fits_every_window_with_and_without_details(open_page, room):
     page.locator(".live").click()
 
 
-def test_a_phone_has_large_targets_and_fields_a_long_press_and_a_sheet(
-    open_page, served
-):
+def test_a_phone_has_large_targets_and_fields_a_long_press_and_a_sheet(open_page, served):
     page = open_page(room_at(served, 0).driver, PHONE, has_touch=True)
     assert page.evaluate(SMALL_TARGETS) == []
     page.mouse.move(*centre(page, "n3"))

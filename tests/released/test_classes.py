@@ -1,4 +1,4 @@
-"""A stored class stands where it stood. tests/browser/test_released_classes.py goes on from there."""
+"""A stored class stands where it stood. tests/pages/test_released_classes.py goes on from there."""
 
 import pytest
 

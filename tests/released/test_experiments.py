@@ -1,6 +1,6 @@
 """The experiments that releases have shared, and have stored in a plan, keep their runs, marks and screens.
 
-tests/browser/test_released_experiments.py plays them. The plan is in `classes-1.3.0.db.gz`.
+tests/pages/test_released_experiments.py plays them. The plan is in `classes-1.3.0.db.gz`.
 """
 
 import json

@@ -1,6 +1,6 @@
 """The files that users of 1.5.0 have saved.
 
-Pages read the plan, the znodes and the progress: see tests/browser/test_released_files.py and
+Pages read the plan, the znodes and the progress: see tests/pages/test_released_files.py and
 tests/javascript/released-progress.test.js.
 """
 

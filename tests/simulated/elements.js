@@ -1,6 +1,16 @@
 /** What pages need of an element, and happy-dom lacks. Nothing is laid out: whatever is rendered is as large as the window. */
 
-import {Element, HTMLCanvasElement, HTMLDialogElement, HTMLElement, HTMLInputElement, HTMLSelectElement, OffscreenCanvas, PropertySymbol, SVGElement} from 'happy-dom';
+import {
+  Element,
+  HTMLCanvasElement,
+  HTMLDialogElement,
+  HTMLElement,
+  HTMLInputElement,
+  HTMLSelectElement,
+  OffscreenCanvas,
+  PropertySymbol,
+  SVGElement,
+} from 'happy-dom';
 import ValidityState from 'happy-dom/lib/validity-state/ValidityState.js';
 import {tabStops} from './input.js';
 import {topLayer} from './selectors.js';

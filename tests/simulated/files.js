@@ -15,7 +15,8 @@ export function file(address) {
 
 /** Custom protocols bring texts and lenses whose addresses have no version, so each page asks for these again. */
 export function revalidate() {
-  for (const address of files.keys()) if (/^\/i18n\/\w+\.json|\/js\/lenses\/[^/]+\.js$/.test(address)) files.delete(address);
+  for (const address of files.keys())
+    if (/^\/i18n\/\w+\.json|\/js\/lenses\/[^/]+\.js$/.test(address)) files.delete(address);
 }
 
 /** @param {Record<string, string>} texts by their address */
@@ -55,7 +56,9 @@ export class Modules {
     if (!this.known.has(url) && !this.begun.has(url)) await this.window.nextFrame();
     const text = await file(addressOf(url));
     if (!isBundle(url, text)) return (await this.evaluate(url)).namespace;
-    const bundle = bundles.getOrInsertComputed(url, () => new Map()).getOrInsertComputed(text, () => asFunction(url, text));
+    const bundle = bundles
+      .getOrInsertComputed(url, () => new Map())
+      .getOrInsertComputed(text, () => asFunction(url, text));
     return this.begun.getOrInsertComputed(url, () => bundle(name => this.import(new URL(name, url).href)));
   }
 

@@ -34,7 +34,8 @@ function labelsOf(el) {
 function withText(parent, matches) {
   const inner = childrenOf(parent).filter(el => !UNREAD.has(el.localName) && el.id !== 'announcer');
   const found = inner.flatMap(el => withText(el, matches));
-  const isFound = !found.length && parent.nodeType === 1 && matches(tidy(inner.length ? wordsIn(parent) : parent.textContent));
+  const isFound =
+    !found.length && parent.nodeType === 1 && matches(tidy(inner.length ? wordsIn(parent) : parent.textContent));
   return isFound ? [parent] : found;
 }
 
@@ -43,7 +44,9 @@ const wordsIn = node => {
   return UNREAD.has(node.localName) || node.id === 'announcer' ? '' : nodesOf(node).map(wordsIn).join('');
 };
 
-const inside = find => (scopes, ...given) => [...new Set(scopes.flatMap(scope => find(scope, ...given)))];
+const inside =
+  find =>
+  (scopes, ...given) => [...new Set(scopes.flatMap(scope => find(scope, ...given)))];
 const inOrder = found => descendants(document).filter(el => found.has(el));
 
 const isRelative = selector => /^\s*>|:scope/.test(selector);
@@ -68,7 +71,8 @@ const STEPS = {
   and: (found, steps) => [...new Set(found).intersection(new Set(follow(steps)))],
 };
 
-const follow = (steps, root = document) => steps.reduce((found, [kind, ...given]) => STEPS[kind](found, ...given), [root]);
+const follow = (steps, root = document) =>
+  steps.reduce((found, [kind, ...given]) => STEPS[kind](found, ...given), [root]);
 
 /** @returns {Element[]} */
 export function find(steps) {
@@ -103,7 +107,10 @@ const FACTS = {
   markup: el => el.cloneNode(false).outerHTML.slice(0, 200),
   text: el => el.textContent,
   visible_text: el => tidy(visibleText(el)),
-  inner_text: el => linesOf(el).replace(/\s*\n\s*/g, '\n').trim(),
+  inner_text: el =>
+    linesOf(el)
+      .replace(/\s*\n\s*/g, '\n')
+      .trim(),
   attribute: (el, name) => el.getAttribute(name),
   value: el => el.value,
   name: nameOf,

@@ -166,15 +166,22 @@ function withFiles(files) {
 }
 
 const ACTIONS = {
-  click: (el, how) => (hover(el), click(el, how)),
+  click(el, how) {
+    hover(el);
+    click(el, how);
+  },
   hover,
   focus: el => el.focus(),
   blur: el => el.blur(),
-  press: (el, chord) => (el.focus(), pressKey(chord)),
+  press(el, chord) {
+    el.focus();
+    pressKey(chord);
+  },
   fill(el, value) {
     el.focus();
-    if (matcher(FIELDS)(el) && !/date|time/.test(el.type)) (el.select(), edit(el, value, 'insertText'));
-    else choose(el, {value});
+    if (!matcher(FIELDS)(el) || /date|time/.test(el.type)) return choose(el, {value});
+    el.select();
+    edit(el, value, 'insertText');
   },
   select(el, wanted) {
     const option = [...el.options].find(it => it.value === wanted || it.textContent.trim() === wanted);
@@ -182,7 +189,14 @@ const ACTIONS = {
     choose(el, {value: option.value});
   },
   upload: (el, files) => choose(Object.defineProperty(el, 'files', {value: withFiles(files), configurable: true}), {}),
-  drop: (el, files) => void fire(el, class extends Event { dataTransfer = {files: withFiles(files), types: ['Files']} }, 'drop'),
+  drop: (el, files) =>
+    void fire(
+      el,
+      class extends Event {
+        dataTransfer = {files: withFiles(files), types: ['Files']};
+      },
+      'drop',
+    ),
   dispatch: (el, type, how) => void fire(el, Event, type, how),
 };
 

@@ -21,7 +21,8 @@ export function placeOf(start, tab) {
     });
   const visit = (address, step = 1) => {
     const [before, {href}] = [url.href, new URL(address, url)];
-    if (!href.includes('#') || withoutHash(href) !== withoutHash(before)) return tab.tell(step ? 'go' : 'replace', href);
+    if (!href.includes('#') || withoutHash(href) !== withoutHash(before))
+      return tab.tell(step ? 'go' : 'replace', href);
     keep(null, href, step);
     announce(before);
   };
@@ -34,7 +35,10 @@ export function placeOf(start, tab) {
   };
   const location = new Proxy(url, {
     get: (_, name) => (name in methods ? methods[name] : url[name]),
-    set: (_, name, value) => (visit(name === 'href' ? value : Object.assign(new URL(url), {[name]: value})), true),
+    set(_, name, value) {
+      visit(name === 'href' ? value : Object.assign(new URL(url), {[name]: value}));
+      return true;
+    },
   });
   const history = {
     get state() {
@@ -55,7 +59,8 @@ export function placeOf(start, tab) {
 /** Does what a click on that link does. @param {HTMLAnchorElement} link @param {import('./tab.js').Tab} tab */
 export async function follow(link, tab) {
   const {href} = new URL(link.getAttribute('href'), location.href);
-  if (!link.hasAttribute('download')) return link.getAttribute('target') === '_blank' ? open(href) : location.assign(href);
+  if (!link.hasAttribute('download'))
+    return link.getAttribute('target') === '_blank' ? open(href) : location.assign(href);
   const file = resolveObjectURL(href) ?? (await fetch(href));
   const sent = /filename="?([^";]+)/.exec(file.headers?.get('content-disposition'))?.[1];
   tab.tell('download', sent ?? link.getAttribute('download'), (await file.bytes()).toBase64());

@@ -88,4 +88,6 @@ export const mayMatch = selector =>
 
 /** @param {string} selector @param {Element} [scope] @returns {(el: Element) => boolean} */
 export const matcher = (selector, scope) =>
-  scope ? compile(selector, OPTIONS, scope) : compiled.getOrInsertComputed(selector, () => compile(mended(selector), OPTIONS));
+  scope
+    ? compile(selector, OPTIONS, scope)
+    : compiled.getOrInsertComputed(selector, () => compile(mended(selector), OPTIONS));

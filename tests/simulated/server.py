@@ -151,6 +151,10 @@ def _replacements(loop: SimulatedLoop) -> Iterator:
     async def at_once(work, *args, **_):
         return work(*args)
 
+    def without_threads(work, _loop):
+        work.close()
+        raise NotImplementedError("the simulated server has no thread that could wait for its loop")
+
     clocks = {"monotonic": loop.time, "time": lambda: EPOCH + loop.time(), "thread_time": lambda: 0.0}
     simulated = SimpleNamespace(**vars(time) | clocks)
     for name, module in list(sys.modules.items()):
@@ -159,6 +163,7 @@ def _replacements(loop: SimulatedLoop) -> Iterator:
                 yield patch.object(module, "time", simulated)
             if getattr(module, "monotonic", None) is time.monotonic:
                 yield patch.object(module, "monotonic", loop.time)
+    yield patch("asyncio.run_coroutine_threadsafe", without_threads)
     yield patch("anyio.to_thread.run_sync", at_once)
     yield patch("app.jobs.queue._has_protocols_of_this_process", lambda _: True)  # so no process is started
     for tuning in ("gc.collect", "gc.freeze", "gc.set_threshold", "sys.setswitchinterval"):

@@ -38,7 +38,9 @@ function scopeOf(node) {
   const outer = scopeOf(node.parent);
   if (!outer || /keyframes|font-face|page/.test(node.name)) return null;
   if (node.type === 'atrule')
-    return node.name === 'supports' ? outer : {...outer, queries: [...outer.queries, node.params.replace(/^\w+ \(/, '(')]};
+    return node.name === 'supports'
+      ? outer
+      : {...outer, queries: [...outer.queries, node.params.replace(/^\w+ \(/, '(')]};
   const nested = own => (own.includes('&') ? own : `& ${own}`).replaceAll('&', `:is(${outer.selectors.join()})`);
   return {...outer, selectors: outer.selectors.length ? node.selectors.map(nested) : node.selectors};
 }
@@ -71,7 +73,9 @@ export function applySheets(sheets, device) {
   const answers = new Map();
   const isMet = query => answers.getOrInsertComputed(query, () => holds(query, device));
   const rules = [BROWSERS_OWN, ...sheets].flatMap(text => parsed.getOrInsertComputed(text, () => rulesOf(text)));
-  const inForce = rules.filter(it => it.queries.every(isMet)).map((it, order) => ({...it, rank: it.rank + order / 1e5}));
+  const inForce = rules
+    .filter(it => it.queries.every(isMet))
+    .map((it, order) => ({...it, rank: it.rank + order / 1e5}));
   forgetStyles();
   [filed, filedFor] = [Map.groupBy(inForce, it => it.key), given];
 }
@@ -83,7 +87,8 @@ function specified(el, prop) {
   const classes = el.getAttribute('class')?.split(' ') ?? [];
   for (const key of ['*', el.localName, ...classes.map(name => `.${name}`)])
     for (const rule of filed.get(key) ?? [])
-      if (rule.prop === prop && rule.rank > best.rank && mayMatch(rule.selector) && matcher(rule.selector)(el)) best = rule;
+      if (rule.prop === prop && rule.rank > best.rank && mayMatch(rule.selector) && matcher(rule.selector)(el))
+        best = rule;
   return best.value.trim();
 }
 
@@ -97,11 +102,13 @@ export function forgetStyles(el) {
   else if (known.has(el)) for (const it of descendants(el, [el])) known.delete(it);
 }
 
-const remembered = compute => el => known.getOrInsertComputed(el, () => new Map()).getOrInsertComputed(compute, () => compute(el));
+const remembered = compute => el =>
+  known.getOrInsertComputed(el, () => new Map()).getOrInsertComputed(compute, () => compute(el));
 const parentOf = el => el.parentElement ?? el.parentNode?.host;
 
 export const displayOf = remembered(el => specified(el, 'display'));
-export const isFoldedIn = (parent, node) => parent.localName === 'details' && !parent.open && node.localName !== 'summary';
+export const isFoldedIn = (parent, node) =>
+  parent.localName === 'details' && !parent.open && node.localName !== 'summary';
 
 /** Whether a browser would give it a box. */
 export const isRendered = remembered(el => {

@@ -59,8 +59,8 @@ function storageOf(kept, onChange) {
   };
   const asProperties = {
     get: (_, name) => methods[name] ?? (name === 'length' ? kept.size : kept.get(name)),
-    set: (_, name, value) => (methods.setItem(name, value), true),
-    deleteProperty: (_, name) => (methods.removeItem(name), true),
+    set: (_, name, value) => methods.setItem(name, value) ?? true,
+    deleteProperty: (_, name) => methods.removeItem(name) ?? true,
     has: (_, name) => kept.has(name),
     ownKeys: () => [...kept.keys()],
     getOwnPropertyDescriptor: (_, name) => (kept.has(name) ? {enumerable: true, configurable: true} : undefined),
@@ -118,7 +118,10 @@ export class Tab {
       Promise.resolve(text).then(it => this.sheets.set(el, it));
     }
     if (added.length) await settle();
-    applySheets(owners.map(el => this.sheets.get(el)), this.device);
+    applySheets(
+      owners.map(el => this.sheets.get(el)),
+      this.device,
+    );
   }
 
   /** What another tab of the same profile has done. */
@@ -178,7 +181,7 @@ async function call(module, name, ...given) {
   return owner[name](...given);
 }
 
-for (let line = await answer(); ; ) {
+for (let line = await answer(); ;) {
   if (line.start) tab = new Tab(line.start);
   const said = await call(...line.call).then(
     result => ({result}),

@@ -80,7 +80,10 @@ export class PageWindow {
       matchMedia: this.media.matchMedia,
       fetch: (address, init) => this.fetch(address, init),
       BroadcastChannel: channelOf(tab),
-      confirm: question => (tab.tell('ask', question), true),
+      confirm(question) {
+        tab.tell('ask', question);
+        return true;
+      },
     });
     define(navigator, {
       language: device.locale,
@@ -122,7 +125,12 @@ export class PageWindow {
     const isForm = body instanceof URLSearchParams;
     if (isForm) headers = {'content-type': 'application/x-www-form-urlencoded', ...headers};
     const bytes = body instanceof Blob ? await body.arrayBuffer() : isForm ? String(body) : (body ?? '');
-    const asked = {address, method, headers: Object.fromEntries(new Headers(headers)), body: Buffer.from(bytes).toBase64()};
+    const asked = {
+      address,
+      method,
+      headers: Object.fromEntries(new Headers(headers)),
+      body: Buffer.from(bytes).toBase64(),
+    };
     const answer = await this.around.fetch(JSON.stringify(asked));
     signal?.throwIfAborted();
     return new Response(answer.body ? Buffer.from(answer.body, 'base64') : null, answer);
@@ -153,7 +161,11 @@ function namesOf(inner) {
 function timersOf(clock) {
   const setInterval = (fn, ms) => {
     const timer = {fn};
-    const again = () => timer.fn && (clock.later(again, ms), timer.fn());
+    const again = () => {
+      if (!timer.fn) return;
+      clock.later(again, ms);
+      timer.fn();
+    };
     clock.later(again, ms);
     return timer;
   };
@@ -223,7 +235,8 @@ const observerOf = entryOf =>
       if (!this.widths.has(target)) return;
       requestAnimationFrame(() => this.look(target));
       const before = this.widths.get(target);
-      if (this.widths.set(target, target.clientWidth).get(target) !== before) this.tell([{target, ...entryOf(target)}], this);
+      if (this.widths.set(target, target.clientWidth).get(target) !== before)
+        this.tell([{target, ...entryOf(target)}], this);
     }
     unobserve(target) {
       this.widths.delete(target);
@@ -262,9 +275,7 @@ const STAND_INS = {
     postMessage() {}
     terminate() {}
   },
-  Path2D: function () {
-    return brush();
-  },
+  Path2D: () => brush(),
   getComputedStyle: computedStyle,
   visualViewport: null,
   print: nothing,
