@@ -1,7 +1,6 @@
 """Nodes of TCC, Saga, Ricart-Agrawala and the snapshot, one input at a time: doubled and stale messages, and
 restarts from nothing but the last save."""
 
-from protocols.actor import Effects, durable_fields
 from protocols.client import ClientReply, ClientRequest
 from protocols.key_value import Command
 from protocols.ricart_agrawala.actor import Mutex, MutexOptions
@@ -12,37 +11,10 @@ from protocols.snapshot.actor import BankOptions, Branch, Record
 from protocols.snapshot.messages import Marker, Money
 from protocols.tcc import Tcc, TccOptions
 from protocols.tcc.messages import Cancel, Confirm, Finished, Tried, Try
+from tests.protocols.one_node import SAVE, Node
 
-SAVE = "save"
 
-
-class Node:
-    """One of three. Each input returns the saves and sends in order, and leaves the timers that it has set
-    (True) or cancelled (False)."""
-
-    def __init__(self, kind, me, options):
-        self.actor, self.disk = kind(me, ("n1", "n2", "n3"), options), {}
-        self.state = self.actor.initial({})
-        self._run(self.actor.start)
-
-    def _run(self, handler, *args):
-        handler(self.state, *args, out := Effects())
-        for to, what in out.outbox:
-            if to is None:
-                self.disk = dict(zip(durable_fields(type(self.state)), what, strict=True))
-        self.timers = {name: span is not None for name, span in out.timers}
-        return [(to, what) if to else SAVE for to, what in out.outbox]
-
-    def hears(self, src, message):
-        return self._run(self.actor.handlers[type(message)], src, message)
-
-    def rings(self, timer):
-        return self._run(self.actor.timeouts[timer])
-
-    def restarts(self):
-        self.state = type(self.state)(**self.disk)
-        return self._run(self.actor.restart)
-
+class Coordinator(Node):
     def is_asked(self, client="c1", serial=1):
         return self.hears(client, ClientRequest(Command("transfer", "", "10", client, serial)))
 
@@ -56,7 +28,7 @@ def told(result, client="c1"):
 
 
 def test_tcc_counts_each_answer_once_and_repeats_its_decision_to_those_missing():
-    n1, confirm = Node(Tcc, "n1", TccOptions()), Confirm("t1", 10)
+    n1, confirm = Coordinator(Tcc, "n1", TccOptions()), Confirm("t1", 10)
     assert n1.is_asked() == [SAVE, *to_both(Try("t1", 10))]
     assert n1.is_asked() == n1.hears("n2", Tried("t1", True)) == n1.hears("n2", Tried("t1", True)) == []
     assert n1.hears("n3", Tried("t1", True)) == [SAVE, told("committed"), *to_both(confirm)]
@@ -72,7 +44,7 @@ def test_tcc_counts_each_answer_once_and_repeats_its_decision_to_those_missing()
 
 
 def test_a_later_tcc_transaction_neither_puts_off_the_timers_nor_is_cut_short():
-    n1 = Node(Tcc, "n1", TccOptions())
+    n1 = Coordinator(Tcc, "n1", TccOptions())
     n1.is_asked()
     n1.is_asked("c2")
     assert n1.timers == {}
@@ -100,7 +72,11 @@ def test_a_tcc_participant_reserves_all_that_it_has_and_never_forgets_a_reservat
 
 
 def test_a_saga_takes_only_the_answer_to_the_step_that_is_under_way():
-    n1, second, undo = Node(SagaNode, "n1", SagaOptions()), Step("t1", 2, 10, 0), Compensate("t1", 1, 10)
+    n1, second, undo = (
+        Coordinator(SagaNode, "n1", SagaOptions()),
+        Step("t1", 2, 10, 0),
+        Compensate("t1", 1, 10),
+    )
     assert n1.is_asked() == [SAVE, ("n2", Step("t1", 1, 10, 0))]
     assert n1.hears("n2", Compensated("t1", 1)) == n1.hears("n2", Released("t1")) == []
     assert n1.hears("n2", Stepped("t1", 1, True)) == [SAVE, ("n3", second)]
@@ -116,7 +92,7 @@ def test_a_saga_takes_only_the_answer_to_the_step_that_is_under_way():
 
 
 def test_a_saga_with_locks_ends_when_each_participant_has_released():
-    n1 = Node(SagaNode, "n1", SagaOptions(lock=True))
+    n1 = Coordinator(SagaNode, "n1", SagaOptions(lock=True))
     n1.is_asked()
     n1.hears("n2", Stepped("t1", 1, True))
     assert n1.hears("n3", Stepped("t1", 2, True)) == [SAVE, told("committed"), *to_both(Release("t1"))]
