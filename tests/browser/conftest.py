@@ -73,6 +73,14 @@ def _of_visible_text(check: Callable[..., None], whole: bool) -> Callable[..., N
     return checked
 
 
+def _as_function(wait: Callable[..., Any]) -> Callable[..., Any]:
+    """Playwright evaluates an expression again at each look, which a page's security policy refuses."""
+    call = "arg => { const made = (%s); return typeof made === 'function' ? made(arg) : made }"
+    return lambda self, source, **options: wait(self, call % source, **options)
+
+
+for scope in (Page, Frame):
+    scope.wait_for_function = _as_function(scope.wait_for_function)
 for scope in (Page, Frame, FrameLocator, Locator):
     scope.get_by_text = _outside_announcer(scope.get_by_text)
 LocatorAssertions.to_have_text = _of_visible_text(LocatorAssertions.to_have_text, whole=True)
