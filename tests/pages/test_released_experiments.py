@@ -6,9 +6,7 @@ import pytest
 
 from tests.browser.sizes import LAPTOP
 from tests.people.hands import STEP_PACE, Hands
-from tests.people.held import (
-    CONTEXT,
-)
+from tests.people.held import CONTEXT
 from tests.people.readers import go_on_from_the_marks, read_until
 from tests.released.stored import EXPERIMENTS, HERE
 from tests.simulated.expect import expect

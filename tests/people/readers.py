@@ -1,8 +1,6 @@
 """How somebody reads the link to an experiment."""
 
-from tests.people.held import (
-    CONTEXT,
-)
+from tests.people.held import CONTEXT
 from tests.simulated.expect import expect
 
 OTHER_ENDING = '.forward-button[data-action="hands.other-ending"]'

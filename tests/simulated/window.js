@@ -42,6 +42,15 @@ export const addressOf = url => {
   return pathname + search;
 };
 
+/** The globals of a window in which no script has run. @type {Set<string>|undefined} */
+let browsersOwn;
+
+/** Deletes what the page before, or its test, has put on `window`. */
+function forgetGlobals() {
+  for (const name of Object.getOwnPropertyNames(globalThis))
+    if (browsersOwn?.has(name) === false) Reflect.deleteProperty(globalThis, name);
+}
+
 export class PageWindow {
   /** It replaces the window of the page before.
    * @param {import('./tab.js').Tab} tab @param {string} url @param {string} html */
@@ -55,7 +64,7 @@ export class PageWindow {
       height,
       settings: {...settings, handleDisabledFileLoadingAsSuccess: true},
     }));
-    delete globalThis.quorumscopeModules; // the bundles' registry
+    forgetGlobals();
     for (const name of namesOf(inner)) define(globalThis, {[name]: inner[name]});
     define(document, {visibilityState: 'visible', hidden: false});
     const addListener = document.addEventListener;
@@ -99,6 +108,7 @@ export class PageWindow {
       getAnimations: () => [],
     });
     classesSeen.clear();
+    browsersOwn ??= new Set(Object.getOwnPropertyNames(globalThis));
     document.write(html);
   }
 
