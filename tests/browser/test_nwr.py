@@ -121,6 +121,6 @@ def test_the_calculators_trials_follow_controls_that_stay_in_sight(open_page, se
     page.wait_for_selector(COMPUTED)
     check_looks(page, (WIDE, "light"), (PROJECTOR, "dark"), (PHONE, "dark"))
 
-    page.goto(f"{served.address}/quorum/table")
+    page.goto(f"{served.address}/quorum/table?lang=zh")
     expect(page.locator("tr[data-fit=lnkd-ssd] .q-error").first).to_have_text(re.compile(r"[✓≈] [−+]\d"))
-    expect(page.locator("#progress")).to_contain_text("20")
+    expect(page.locator("#progress")).to_contain_text("共 20 行，已算出")

@@ -32,8 +32,10 @@ def test_without_scripts_a_page_says_so_and_does_not_wait(browser, served, open_
         for path in READABLE:
             page.goto(served.address + path)
             assert NOTICES[locale] not in page.locator("body").inner_text(), path
-    with_scripts = open_page("/", ready=False, locale=locale)
-    assert "JavaScript" not in with_scripts.locator("body").inner_text()
+    with_scripts = open_page("/healthz", ready=False, locale=locale)
+    for path in ("/", "/lessons/raft-election", "/practice"):
+        with_scripts.goto(served.address + path)
+        assert "JavaScript" not in with_scripts.locator("body").inner_text(), path
 
 
 def test_an_exported_player_locks_dark_reader_out_and_an_unknown_room_is_dark(browser, served, tmp_path):

@@ -8,17 +8,21 @@ from app.learn.levels.shelf import level_named
 from app.learn.practice.exercises import generate
 from app.learn.practice.registry import KINDS
 from tests.browser.clock import pass_time
-from tests.browser.pages import barriers, dress, settled
+from tests.browser.pages import barriers, check_looks, dress, settled
 from tests.browser.sizes import LAPTOP, PHONE
+from tests.people.controls import from_menu
 from tests.people.practising import (
+    A_DAY_LATER,
     answer,
     confirm,
     confirmation,
     editor,
     expect_reading_from,
+    having_read,
     key_of,
     leave_seconds,
     listening,
+    opened,
 )
 from tests.people.spoken import MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
 from tests.simulated.expect import expect
@@ -36,6 +40,7 @@ ON_TOP = """() => {
   return layer(document.querySelector('.pq-strip')) > Math.max(...parts.map(layer));
 }"""
 CLEAR = "rgba(0, 0, 0, 0)"
+SLIGHT = ("minor", "moderate")
 in_each_theme = pytest.mark.parametrize("theme", sampled(["light", "dark", "projector"], 1))
 
 
@@ -78,6 +83,43 @@ def test_a_verdict_and_its_run_are_in_sight_on_a_phone_and_after_the_lesson(open
     page.wait_for_selector("body.ready .l-caption")
     page.go_back()
     expect(page.locator(".pq-outcome")).to_have_text(verdict)
+
+
+def guess_wrongly(page, served):
+    steps = served.http.get("/api/lessons/two-phases").json()["steps"]
+    right = next(it["predict"]["answer"] for it in steps if it["id"] == "veto")
+    page.evaluate(having_read("two-phases", far=5))
+    visit(page, served, "/lessons/two-phases?path=short#veto", '#card[data-phase="ask"]')
+    page.locator(f'[data-choice]:not([data-choice="{right}"])').first.click()
+    while page.locator("#card").get_attribute("data-phase") != "done":
+        page.locator("button#next").click()
+
+
+def test_a_phone_shows_what_to_do_first_and_what_to_review_the_next_day(open_page, served):
+    page = opened(open_page, "/practice", motion="reduce")
+    expect(page.locator("#choice .primary:visible")).to_be_in_viewport(ratio=1)
+    check_looks(page, (PHONE, "light"), ignoring=SLIGHT)
+    page.get_by_role("button", name="Plan for an exam").click()
+    expect(page.get_by_role("button", name="Start today's session")).to_be_in_viewport()
+    visit(page, served, "/practice/raft-safe?seed=0")
+    answer(page, key_of(page, served)["mistakes"][0]["response"])
+    page.locator(".pq-verdict").wait_for()
+    guess_wrongly(page, served)
+    page.evaluate(A_DAY_LATER)
+
+    visit(page, served, "/practice")
+    expect(page.locator("#advice")).to_contain_text("a mistake you may be making")
+    expect(page.locator("#advice")).to_be_in_viewport()
+    page.goto(served.address)
+    expect(page.locator(".review-card")).to_be_in_viewport(ratio=1)
+    page.locator(".review-card").click()
+    expect(page.locator(".l-words .l-kind")).to_contain_text("Review 1 of")
+    page.wait_for_selector(".stage-box [data-node][aria-label]", state="attached")
+    check_looks(page, (PHONE, "light"), ignoring=SLIGHT)
+    from_menu(page, "Report a mistake")
+    page.locator("dialog.report textarea").fill("Typo")
+    assert page.locator("dialog.report").evaluate("it => it.scrollWidth <= it.clientWidth")
+    expect_no_barriers(page, "light", "dialog.report")
 
 
 @pytest.mark.parametrize(

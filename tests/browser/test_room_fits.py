@@ -93,8 +93,12 @@ def test_the_header_fits_and_has_its_tabs_in_one_place_from_the_front_page_to_a_
     expect(last_tab).to_be_in_viewport(ratio=1)
     dress(page, LAPTOP)
     expect(last_tab).to_be_in_viewport(ratio=1)
-    page.goto(f"{served.address}/glossary")
-    page.wait_for_selector("#theme:enabled", state="attached")
+    expect_narrow_header(page, ".menu-button")
+    for path in ("/lessons/shop-split", "/lessons/build-it", "/glossary"):
+        page.goto(served.address + path)
+        page.wait_for_selector("#theme:enabled", state="attached")
+        expect_narrow_header(page, ".places > summary")
+    dress(page, LAPTOP)
     links = page.evaluate(PLACES)
     assert [label for label, _ in links] == SEVEN
     page.get_by_role("link", name="Znodes", exact=True).first.click()
@@ -173,7 +177,9 @@ def test_a_class_fits_a_teachers_phone_and_the_wall_and_gets_by_without_sockets(
     lead = open_room(open_page, room_at(served, 600), size=PHONE, motion="reduce")
     open_class(lead)
     expect(lead.get_by_role("button", name="Begin")).to_be_visible()
-    expect(lead.get_by_role("button", name="End the class")).to_be_in_viewport(ratio=1)
+    for size in (LAPTOP, PHONE):
+        dress(lead, size)
+        expect(lead.get_by_role("button", name="End the class")).to_be_in_viewport(ratio=1)
     held = Held(open_page, served, lead)
     wall = open_page(f"/class/{held.id}/projector", PROJECTOR, script=ELSEWHERE, motion="reduce")
     ada = open_page("/healthz", PHONE, ready=False, script=HANGING, motion="reduce")

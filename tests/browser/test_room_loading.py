@@ -8,7 +8,8 @@ from base64 import urlsafe_b64decode
 import pytest
 from playwright.sync_api import expect
 
-from tests.people.controls import from_menu, skip_to_result
+from tests.browser.sizes import WIDE, viewport
+from tests.people.controls import from_menu, skip_to_result, text_of
 from tests.people.held import CONTEXT
 from tests.people.room_visits import (
     enter,
@@ -58,6 +59,23 @@ def expect_no_other_words_while_a_lens_is_late(page):
     expect(page.locator(".awaits-lens")).to_have_count(0)
 
 
+def expect_a_race_to_wait_for_a_late_lens(page, served):
+    room = room_at(served, 0, speed=0.1, services=["raft", "2pc"])
+    held = hold(page, "**/lenses/2pc.js")
+    page.set_viewport_size(viewport(WIDE))
+    page.emulate_media(reduced_motion="reduce")
+    page.goto(served.address + room.driver)
+    page.wait_for_selector(".ready .node")
+    page.keyboard.press("s")
+    lens, race = when_held(page, held), page.get_by_role("button", name=text_of("invitation.race"))
+    expect(page.locator(".awaits-lens")).to_have_count(1)
+    expect(race).to_be_hidden()
+    lens.continue_()
+    race.click()
+    skip_to_result(page)
+    expect(page.locator(".race tr").nth(2)).to_have_text("2PC1629none")
+
+
 def expect_early_click_to_count(page, address, said):
     held = hold(page, "**/room/own-page.js")
     page.goto(address)
@@ -87,6 +105,7 @@ def test_a_page_gets_over_a_file_that_is_lost_or_late(browser, served, lost, ste
         come_back_after_losing(page, served.address + room.driver, lost)
         expect_no_other_words_while_a_lens_is_late(page)
         expect_early_click_to_count(page, f"{served.address}/lessons/{step}", said)
+        expect_a_race_to_wait_for_a_late_lens(page, served)
 
 
 def go_offline_before_the_texts_and_come_back(page, address):

@@ -97,6 +97,7 @@ def test_a_viewers_first_press_adds_one_sign_and_moves_nothing(public, open_page
     skip_to_result(page)
     pass_time(page, until=page.locator('[data-server="n5"] .cell', has_text="x=8"))
     assert page.evaluate(PLACES) == servers
+    expect(hands.caption).to_be_in_viewport()
     if font_px == 16 and size in (LAPTOP, PHONE):
         expect_long_notice_to_cover_no_server(page)
     sign.press("Enter")

@@ -10,6 +10,7 @@ import pytest
 from PIL import Image
 from playwright.sync_api import expect
 
+from tests.browser.pages import dress
 from tests.browser.sizes import LAPTOP
 from tests.people.controls import from_menu
 from tests.people.rooms import Room
@@ -114,6 +115,11 @@ def test_an_experiment_is_copied_and_saved_as_pictures_with_its_title(open_page,
     page.evaluate("globalThis.cannotRecord = true")
     page.get_by_role("button", name=TEXTS["share.webm"], exact=True).click()
     expect(page.locator(".p-said.failed")).to_contain_text("cannot record video")
+    page.keyboard.press("Escape")
+    author.story()
+    expect(author.next).to_have_attribute("data-action", "hands.other-ending")
+    dress(page, (320, 568))
+    assert author.next.bounding_box()["height"] == 44, "a long label leaves the forward button its height"
 
     page.route(re.compile(r"room-main[^/]*\.js"), lambda route: route.fulfill(content_type="text/javascript"))
     page.goto(link.partition("/open")[0] + "/healthz")

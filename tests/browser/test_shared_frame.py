@@ -1,5 +1,7 @@
 """The frame that games, lessons and rooms share."""
 
+import re
+
 import pytest
 
 from app.teach.classes.events import LEAD, Ask
@@ -15,6 +17,7 @@ from tests.sweeping import sampled
 
 WAITING = "localStorage['quorumscope.lesson-waits'] = 'on';"
 NEXT = '[data-action="story.go"]'
+LOADED = "performance.getEntriesByType('resource').map(it => it.name).join(' ')"
 NOTE_FIRST_TAPS = """() => {
   const answers = () => [...document.querySelectorAll('.ask-first .button')];
   globalThis.takeTaps = () => answers().map(el => {
@@ -30,6 +33,7 @@ NOTE_FIRST_TAPS = """() => {
 def test_a_game_is_in_one_piece_and_a_press_that_closes_a_list_is_no_move(open_page, served):
     page = open_page("/", PHONE, ready=False, motion="reduce", has_touch=True)
     rest(page)
+    assert not re.search("courses|returning", page.evaluate(LOADED)), "a first visit needs no course"
     for size in (*PHONES, LAPTOP):
         dress(page, size)
         crash, links = (page.locator(it).bounding_box() for it in ('[data-do="crash"]', ".h-start"))
@@ -44,7 +48,8 @@ def test_a_game_is_in_one_piece_and_a_press_that_closes_a_list_is_no_move(open_p
     touch(page, "n2")
     expect(page.locator("#places")).to_be_hidden()
     expect(page.locator('[data-do="undo"]')).to_be_disabled()
-    expect(in_header(page, '#places [href$="shop-keys"]')).to_be_visible()
+    in_header(page, '#places [href$="shop-keys"]').click()
+    expect(page.locator("h1")).to_have_text("Round 6 of 7")
 
     page.goto(f"{served.address}/lessons/build-it")
     page.wait_for_selector('[data-do="go"]')

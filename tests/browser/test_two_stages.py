@@ -5,8 +5,8 @@ from playwright.sync_api import expect
 
 from tests.browser.clock import stop_clock
 from tests.browser.pages import dress
-from tests.browser.sizes import PHONE
-from tests.people.controls import DETAILS_ON, drawn, in_header, switch_details
+from tests.browser.sizes import LAPTOP, PHONE
+from tests.people.controls import DETAILS_ON, drawn, in_header, large_button, skip_to_result, switch_details
 from tests.people.held import CONTEXT
 from tests.people.rooms import room_at
 from tests.sweeping import sampled
@@ -29,6 +29,20 @@ def overlap(one, other):
     a, b = (it.bounding_box() if it.is_visible() else None for it in (one, other))
     axes = (("x", "width"), ("y", "height"))
     return bool(a and b) and all(a[at] < b[at] + b[size] and b[at] < a[at] + a[size] for at, size in axes)
+
+
+def a_comparisons_sentence_is_in_sight(page, served):
+    room = room_at(served, 600, playing=True, services=["2pc", "3pc"])
+    dress(page, LAPTOP)
+    page.emulate_media(reduced_motion="reduce")
+    page.goto(served.address + room.driver.replace("#", "?show=3pc,2pc#"))
+    large_button(page, "crash-after-votes").click()
+    skip_to_result(page)
+    for size, place in ((LAPTOP, ".compares"), (PHONE, ".focus")):
+        dress(page, size)
+        sentence = page.locator(f"{place} .caption-words")
+        expect(sentence).to_contain_text("2PC blocks participants until they learn the decision")
+        expect(sentence).to_be_in_viewport(ratio=1)
 
 
 @pytest.mark.parametrize(("width", "height"), sampled([(1366, 650), (1440, 900)], 1))
@@ -55,3 +69,4 @@ def test_two_rings_keep_their_places_and_leave_the_controls_free(open_page, serv
         assert page.evaluate(CUT_OFF) == []
     in_header(page, ".pairing").click()
     expect(page.locator(".pair")).to_have_count(0)
+    a_comparisons_sentence_is_in_sight(page, served)

@@ -5,9 +5,11 @@ from playwright.sync_api import expect
 
 from tests.browser.clock import pass_time
 from tests.browser.pages import barriers, dress
-from tests.browser.sizes import LAPTOP
+from tests.browser.sizes import LAPTOP, PHONE
 from tests.people.controls import show
-from tests.people.znodes import act, creating, find, row, visit, znode
+from tests.people.rooms import room_at
+from tests.people.spoken import scrolls_sideways
+from tests.people.znodes import CALM, act, creating, find, row, visit, znode
 from tests.sweeping import sampled
 
 COLUMNS = """screen => {
@@ -50,6 +52,40 @@ def the_shell_has_80_columns_and_its_last_line_in_sight(page):
     assert screen.evaluate(COLUMNS) >= 100
 
 
+def a_watch_and_a_request_are_in_sight(page, served):
+    script = [{"at": "1500ms", "do": ["tell c1 zk 'create /shop open'", "tell c1 zk 'create -e -s /e-'"]}]
+    config = {"services": ["zookeeper"], "nodes": 3, "clients": 1, "script": script, "options": CALM}
+    page.goto(served.address + room_at(served, 2500, playing=True, speed=1, **config).driver)
+    show(page, "znodes")
+    row(page, "/shop").click()
+    act(page, "Watch").click()
+    page.locator("dialog[open] [value=persistent]").check()
+    page.get_by_role("button", name="Set the watch").click()
+    expect(page.locator(".zt-eye")).to_have_count(1)
+    act(page, "New child").click()
+    page.get_by_label("Name", exact=True).fill("a")
+    page.keyboard.press("Enter")
+    fired = page.locator(".z-fired")
+    expect(fired).to_contain_text("the children of /shop changed")
+    expect(row(page, "/shop/a")).to_have_attribute("aria-selected", "true")
+    row(page, "/shop").click()
+    for part in (row(page, "/shop/a"), page.locator(".z-data"), act(page, "Edit"), fired):
+        expect(part).to_be_in_viewport(ratio=1)
+    show(page, "journey")
+    page.locator(".z-requests button", has_text="/shop/a").first.click()
+    expect(page.locator(".z-stop:last-child")).to_have_attribute("aria-current", "step")
+    expect(page.locator(".z-journey h3")).to_be_in_viewport()
+
+
+def sessions_and_watches_fit_a_phone(page):
+    dress(page, PHONE)
+    page.keyboard.press("l")
+    for tab, path in (("sessions", "/e-0"), ("watches", "/shop")):
+        show(page, tab)
+        expect(page.locator(f".z-{tab}")).to_contain_text(path)
+        assert not scrolls_sideways(page), tab
+
+
 def test_on_a_laptop_rows_keep_their_places_and_results_are_in_sight(open_page, served):
     room, page = visit(open_page, served, creating("/early", *(f"/n{n:02}" for n in range(30))))
     expect(row(page, "/n09")).to_be_in_viewport(ratio=0.9)
@@ -70,6 +106,10 @@ def test_on_a_laptop_rows_keep_their_places_and_results_are_in_sight(open_page, 
         room.command(f"crash {name}")
     pass_time(page, until=page.locator('.zt-server[data-status="crashed"]').nth(2))
     assert znode(page, "/n29").bounding_box() == place
+
+    page.evaluate("localStorage.clear()")
+    a_watch_and_a_request_are_in_sight(page, served)
+    sessions_and_watches_fit_a_phone(page)
 
 
 def every_child_can_be_reached(room, page, count):

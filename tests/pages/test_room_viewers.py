@@ -66,7 +66,7 @@ def test_a_viewer_plays_privately_and_comes_back_with_one_key(open_page, room):
 
 @pytest.mark.basic
 def test_a_viewers_click_menu_and_button_each_act_on_a_copy(open_page, room):
-    page = open_page(room.viewer)
+    driver, page = open_page(room.driver), open_page(room.viewer)
 
     def from_its_menu():
         disc(page, "n1").click(button="right")
@@ -75,6 +75,7 @@ def test_a_viewers_click_menu_and_button_each_act_on_a_copy(open_page, room):
     for crash in (disc(page, "n1").click, from_its_menu, lambda: large_button(page, "crash-leader").click()):
         crash()
         expect(page.locator(".node.crashed")).to_have_attribute("data-node", "n1")
+        expect(driver.locator(".node.crashed")).to_have_count(0)
         assert commands(room) == []
         page.locator(".own-copy summary").click()
         page.get_by_role("button", name=text_of("actions.fork.on")).click()
@@ -86,6 +87,16 @@ def test_an_old_drivers_link_still_lets_its_owner_watch(open_page, make_room):
     expect(page.locator(".notice.shown")).to_contain_text("is for a different room")
     expect(page.locator("g.node")).to_have_count(5)
     assert page.evaluate("Object.entries(localStorage).filter(([k, v]) => k.includes('driver') && v)") == []
+
+
+def test_a_drivers_start_over_gives_a_fresh_cluster_with_a_leader(open_page, served):
+    room = room_at(served, 600, speed=0.5)
+    room.command("crash n1")
+    page = open_page(room.driver, LAPTOP)
+    expect(page.locator(".node.crashed")).to_have_count(1)
+    page.get_by_role("button", name="Start over").click()
+    expect(page.locator(".node.crashed")).to_have_count(0)
+    expect(page.locator(".node.leads")).to_have_count(1)
 
 
 def test_a_driver_is_asked_before_the_room_is_reset_for_everybody(open_page, served):
