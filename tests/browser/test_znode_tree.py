@@ -4,9 +4,9 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.clock import pass_time
-from tests.browser.pages import barriers, dress
+from tests.browser.pages import barriers, dress, settled
 from tests.browser.sizes import LAPTOP, PHONE
-from tests.people.controls import show
+from tests.people.controls import at_rest, show
 from tests.people.rooms import room_at
 from tests.people.spoken import scrolls_sideways
 from tests.people.znodes import CALM, act, creating, find, row, visit, znode
@@ -21,6 +21,12 @@ JOINED_LABEL = 'label-content-name-mismatch: <g class="zt-client'
 """axe joins two SVG texts without a space, and so looks for "c2has the lock" in a client's name."""
 
 
+def choose(page, path):
+    """Until the next picture, the buttons are those of the znode that was chosen before."""
+    row(page, path).click()
+    expect(page.locator(".z-path")).to_contain_text(path.removeprefix("/"))
+
+
 def results_of_forms_are_in_sight(page):
     page.get_by_role("tree").press("Home")
     row(page, "/").click()
@@ -30,7 +36,7 @@ def results_of_forms_are_in_sight(page):
     expect(page.locator(".z-form .z-problem")).to_contain_text("NodeExists")
     expect(page.locator(".z-form .z-problem")).to_be_in_viewport()
     page.get_by_role("button", name="Cancel").click()
-    row(page, "/early").click()
+    choose(page, "/early")
     act(page, "Edit").click()
     page.locator(".z-form textarea").fill("a line\n" * 9)
     page.locator(".z-form button.primary").click()
@@ -57,7 +63,7 @@ def a_watch_and_a_request_are_in_sight(page, served):
     config = {"services": ["zookeeper"], "nodes": 3, "clients": 1, "script": script, "options": CALM}
     page.goto(served.address + room_at(served, 2500, playing=True, speed=1, **config).driver)
     show(page, "znodes")
-    row(page, "/shop").click()
+    choose(page, "/shop")
     act(page, "Watch").click()
     page.locator("dialog[open] [value=persistent]").check()
     page.get_by_role("button", name="Set the watch").click()
@@ -68,7 +74,7 @@ def a_watch_and_a_request_are_in_sight(page, served):
     fired = page.locator(".z-fired")
     expect(fired).to_contain_text("the children of /shop changed")
     expect(row(page, "/shop/a")).to_have_attribute("aria-selected", "true")
-    row(page, "/shop").click()
+    choose(page, "/shop")
     for part in (row(page, "/shop/a"), page.locator(".z-data"), act(page, "Edit"), fired):
         expect(part).to_be_in_viewport(ratio=1)
     show(page, "journey")
@@ -98,6 +104,8 @@ def test_on_a_laptop_rows_keep_their_places_and_results_are_in_sight(open_page, 
 
     page.get_by_role("tree").press("End")
     expect(row(page, "/n29")).to_be_in_viewport()
+    settled(page)  # the panel has just become wider
+    at_rest(page, """document.querySelector('.zt-znode[data-path="/n29"]').getBoundingClientRect()""", 3)
     place = pytest.approx(znode(page, "/n29").bounding_box(), abs=1)
     room.command("tell c1 zk 'create -e /early/mine'")
     expect(page.locator(".zt-owns")).to_have_count(1)

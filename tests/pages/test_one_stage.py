@@ -59,3 +59,9 @@ def test_a_level(open_page):
     page = open_page("/practice/rules/old-entries", ready=False, motion="reduce")
     expect_ring(page, ".lv-figure")
     assert not has_fetched_details(page)
+
+
+def test_a_wide_stage_with_client_lanes_dims_nobody(open_page):
+    page = open_page("/lessons/consistency-models#inversion")
+    expect(page.locator(".node[data-lit]")).to_have_count(3)
+    expect(page.locator(".client[data-lit]")).to_have_count(2)
