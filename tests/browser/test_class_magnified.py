@@ -4,11 +4,13 @@ from playwright.sync_api import expect
 
 from app.teach.classes.events import LEAD, Ask
 from tests.browser.clock import pass_time, stop_clock
+from tests.browser.pages import barriers
 from tests.browser.sizes import viewport
 from tests.people.desk import (
     button,
     caption,
     go_on,
+    go_to_screen,
     next_part,
     press,
     read_to_the_end,
@@ -16,9 +18,20 @@ from tests.people.desk import (
     text,
     unfold,
 )
-from tests.people.held import crash, on_lesson, on_plan, tell_to_the_end
-from tests.people.lectures import LAPTOP_MAGNIFIED, VOTES, expect_focus_in, slide, steps, times_heard
+from tests.people.held import CONTEXT, CRASHED, crash, on_lesson, on_plan, tell_to_the_end
+from tests.people.lectures import (
+    LAPTOP_MAGNIFIED,
+    TWO_LEADERS,
+    VOTES,
+    editor_of,
+    expect_focus_in,
+    slide,
+    steps,
+    times_heard,
+)
 from tests.people.spoken import LISTENING, MAGNIFIED, scrolls_sideways, unseen_stops
+from tests.teach.classes.homework import Homework
+from tests.teach.classes.images import picture
 
 SHARE_IN_WINDOW = """it => {
   const {top, bottom, height} = it.getBoundingClientRect();
@@ -30,6 +43,8 @@ FIGURE_BELOW_SENTENCE_PX = """() => {
   const {top} = document.querySelector('.k-caption .caption-words').getBoundingClientRect();
   return Math.max(...figure.map(el => el.getBoundingClientRect().bottom)) - top;
 }"""
+HAS_HEALED = f"""() => {{ const {{store}} = {CONTEXT};
+  return store.range(store.oldest, store.head).findLast(e => e.kind === 'command')?.body[0] === 'heal' }}"""
 
 
 def magnified(held):
@@ -136,7 +151,10 @@ def test_the_window_returns_to_the_class_after_keys_a_hand_and_exploring(open_pa
         ada.wait_for_function("() => scrollY > 100")
     button(ada, "class.hand.down").press("Shift")
     next_part(held)
+    expect(ada.locator(".k-bar-bottom")).to_be_in_viewport()  # it stays for a while after a key
     expect_sentence(ada, "nothing bad ever happens")
+    pass_time(ada, until=ada.locator(".k-panel"))
+    ada.keyboard.press("Shift")  # or the window would return to the sentence
     ada.locator(".k-panel").scroll_into_view_if_needed()  # only then is it drawn
     pass_time(ada, until=ada.locator(".k-panel .p-law").first)
     panel, stage = (
@@ -152,10 +170,35 @@ def test_the_window_returns_to_the_class_after_keys_a_hand_and_exploring(open_pa
     assert not times_heard(ada, text("actions.why.choose-node"))
 
 
+def expect_a_prepared_questions_run(held, ada):
+    comes_into_window(ada.locator(".k-asked h2"))
+    ada.locator(".k-way").first.press("Enter")
+    reveal(held.lead)
+    comes_into_window(ada.locator(".k-caption p", has_text="no more heartbeats"))
+    expect(ada.locator('[data-node="n1"] .body')).to_be_in_viewport(ratio=0.95)
+    comes_into_window(ada.locator(".k-verdict"), seconds=25)
+
+
+def expect_the_verdict_of_a_rescue(ada):
+    press(ada, "class.challenge.start")
+    n1 = ada.locator('#stage [data-node="n1"]').first
+    expect(n1).to_be_focused()
+    ada.keyboard.press("Enter")
+    expect(n1).to_have_class(CRASHED)
+    ada.get_by_role("button", name="Heal the network").press("Enter")
+    ada.wait_for_function(HAS_HEALED)  # a move first asks the server for a verdict
+    n1.press("Enter")
+    expect(n1).not_to_have_class(CRASHED)
+    ada.get_by_role("button", name="Let n1 time out").press("Enter")
+    press(ada, "class.challenge.wait")
+    comes_into_window(ada.locator(".k-challenge .k-verdict"), seconds=25)
+
+
 def test_each_part_comes_into_the_window_and_nothing_covers_the_focus(open_page, served):
     practice = {"kind": "practice", "minutes": 5, "skill": "raft-electable"}
     long = slide("# Raft\n\n" + "- a line\n" * 9)
-    held = on_plan(open_page, served, VOTES, long, practice, steps("raft-election", "majority"))
+    challenges = steps("raft-election", "majority"), steps("raft-survive", "rescue")
+    held = on_plan(open_page, served, VOTES, long, TWO_LEADERS, practice, *challenges)
     lead, ada = held.lead, magnified(held)
     check_reflow(lead)
     press(lead, "class.begin")
@@ -172,16 +215,50 @@ def test_each_part_comes_into_the_window_and_nothing_covers_the_focus(open_page,
     next_part(held)
     comes_into_window(ada.get_by_role("heading", name="Raft", exact=True))
     next_part(held)
+    expect_a_prepared_questions_run(held, ada)
+    next_part(held)
     pass_time(ada, until=ada.locator(".pq-submit"))
     for field in (".pq-picture", ".pq-form"):
         ada.locator(f"{field} [aria-pressed]").first.press("Enter")
     press(ada, "class.practice.send")
     comes_into_window(ada.locator(".k-own"))
     check_reflow(ada)
+    reveal(lead)
+    expect(ada.locator(".pq-verdict")).to_be_attached()
+    expect(lead.locator(".k-count")).to_have_count(0)
+    check_reflow(lead)
     next_part(held)
     comes_into_window(ada.locator("#k-challenge"))
     check_reflow(ada)
+    ada.set_viewport_size(LAPTOP_MAGNIFIED)
+    rescue = next(it for it in held.session.lecture.screens if (it.step, it.kind) == ("rescue", "challenge"))
+    go_to_screen(lead, f"{rescue.part}/{rescue.name}")
+    pass_time(ada, until=ada.locator(".k-challenge", has_text="committed all the same"))
+    expect_the_verdict_of_a_rescue(ada)
     unfold(lead, ".k-roster")
     press(lead, "class.grid.open")
     expect_focus_in(lead, ".k-grid")
     check_reflow(lead)
+
+
+def test_the_editor_and_the_homework_pages_reflow(open_page, served):
+    page = editor_of(open_page, served, VOTES)
+    expect(page.locator('[data-screen="0/votes/vote"] .sb-words')).to_be_visible()
+    assert not barriers(page)
+    press(page, "plan.add.last")
+    deck = [{"name": f"{it}.png", "mimeType": "image/png", "buffer": picture(it)} for it in ("red", "blue")]
+    page.get_by_label(text("plan.deck")).set_input_files(deck)
+    expect(page.get_by_label(text("plan.slide.label"))).to_be_focused()
+    expect(page.locator(".pl-undescribed")).to_contain_text("2 images have no description")
+    check_reflow(page)
+
+    homework = Homework(served)
+    ada = open_page(f"/class/{homework.id}/homework", ready=False)
+    ada.locator("[name=name]").fill("Ada")
+    ada.keyboard.press("Enter")
+    expect(ada.locator(".pq-prompt")).to_be_focused()
+    check_reflow(ada)
+    page.goto(f"{served.address}/class/{homework.id}/lead#lead={homework.made['token']}")
+    page.get_by_role("button", name="Ada", exact=True).first.press("Enter")
+    expect(page.get_by_label("Extended deadline for Ada")).to_be_visible()
+    check_reflow(page)

@@ -7,9 +7,18 @@ from app.teach.classes.events import LEAD, Ask
 from app.teach.classes.wording import Wording
 from tests.browser.pages import barriers, dress
 from tests.browser.sizes import PHONE, SMALL_PHONE, viewport
-from tests.people.desk import answer_practice, button, go_on, next_part, press, reveal, reveal_unanswered
-from tests.people.held import begun, crash, on_plan
-from tests.people.lectures import LAPTOP_MAGNIFIED, QUESTION, steps
+from tests.people.desk import (
+    answer_practice,
+    begin_with_details,
+    button,
+    go_on,
+    next_part,
+    press,
+    reveal,
+    reveal_unanswered,
+)
+from tests.people.held import begun, crash, on_plan, on_room
+from tests.people.lectures import LAPTOP_MAGNIFIED, QUESTION, slide, steps
 from tests.people.rooms import Room
 
 LINES = "el => Math.round(el.offsetHeight / parseFloat(getComputedStyle(el).lineHeight))"
@@ -41,6 +50,46 @@ def test_a_student_joins_by_code_and_answers(open_page, served):
     reveal(held.lead)
     expect(ada.locator(".k-verdict.right")).to_be_in_viewport(ratio=1)
     assert not barriers(ada)
+
+
+def vote_twice(held, ming):
+    begin_with_details(held)
+    button(held.lead, "class.play.on").click()
+    ming.get_by_role("button", name="n2", exact=True).click()
+    held.lead.locator(".pace-word", has_text="200×").wait_for()
+    held.does("set speed 1/20", "timeout n1 election", "timeout n3 election")
+    votes = ming.get_by_role("button", name="投给它", exact=True)
+    expect(votes).to_have_count(2)
+    held.does("set speed 1/1000")  # both votes are given before the first winner can speak
+    votes.first.click()
+    expect(votes).to_have_count(1)
+    votes.click()
+    expect(ming.locator(".k-judged.wrong")).to_be_visible()
+    held.does("set speed 1/20")
+
+
+def test_a_chinese_phone_has_no_barriers_from_the_link_to_a_broken_law(open_page, served):
+    held = on_plan(open_page, served, slide("", text={"en": "# Agenda", "zh": "# 议程"}), QUESTION)
+    ming = held.open_page(f"/join?id={held.id}", PHONE, ready=False, locale="zh-CN")
+    expect(ming.locator("#enter")).to_be_enabled()
+    assert not barriers(ming)
+    ming.locator("#enter").click()
+    ming.locator(".k-bar-bottom").wait_for()
+    held.begin()
+    expect(ming.locator(".k-board h1")).to_have_text("议程")
+    assert not barriers(ming)
+    next_part(held)
+    ming.locator(".k-way").first.click()
+    reveal(held.lead)
+    expect(ming.get_by_text("正确", exact=True)).to_be_visible()
+    assert not barriers(ming)
+
+    raft = {"electionTimeout": "1000s..1001s", "heartbeat": "50s"}
+    held = on_room(open_page, Room(served, nodes=3, clients=0, options={"raft": raft}))
+    ming = held.phone("小明", locale="zh-CN")
+    vote_twice(held, ming)
+    expect(ming.locator(".k-alarm")).to_contain_text("选举安全")
+    assert not barriers(ming)
 
 
 def test_a_prediction_leaves_a_phone_room_for_its_picture(open_page, served):
@@ -86,11 +135,18 @@ def expect_both_columns_of_a_snapshot_beside_its_verdict(held, ada):
         expect(ada.locator(".stage-svg").get_by_text(title, exact=True)).to_be_visible()
 
 
+PANELS = {
+    ("2pc-blocks", "every"): ".m-chart",
+    ("clocks", "message"): "canvas",
+    ("zk-znodes", "stat"): ".z-typed",
+}
+
+
 def test_a_small_phone_shows_all_choices_a_challenge_and_a_mistake(open_page, served):
     practice = {"kind": "practice", "minutes": 5, "skill": "raft-append"}
     elect = practice | {"skill": "raft-electable", "rule": "longer-log"}
     parts = steps("raft-election", "timers"), steps("raft-election", "majority"), practice, elect
-    held = on_plan(open_page, served, *parts, steps("snapshot", "sum"))
+    held = on_plan(open_page, served, *parts, steps("snapshot", "sum"), *(steps(*it) for it in PANELS))
     lead, ada = held.lead, held.phone("Ada")
     ada.set_viewport_size({"width": 667, "height": 331})
     ada.route("**/later/student.json*", lambda route: None)
@@ -126,3 +182,7 @@ def test_a_small_phone_shows_all_choices_a_challenge_and_a_mistake(open_page, se
     assert mistake.locator("> .pq-state").bounding_box()["width"] > 20  # its word can be read
     next_part(held)
     expect_both_columns_of_a_snapshot_beside_its_verdict(held, ada)
+    for shown in PANELS.values():
+        next_part(held)
+        for page in (lead, ada):
+            expect(page.locator(f".k-panel {shown}").first).to_be_in_viewport()

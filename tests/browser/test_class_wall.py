@@ -7,7 +7,8 @@ from playwright.sync_api import expect
 from app.teach.classes.events import LEAD, Ask, End
 from tests.browser.pages import barriers
 from tests.browser.sizes import LAPTOP, PROJECTOR, WIDE, viewport
-from tests.people.desk import button, caption, go_to_screen, next_part
+from tests.browser.test_class_desk import BLOCKED
+from tests.people.desk import button, caption, go_to_screen, next_part, text
 from tests.people.held import crash, on_plan
 from tests.people.lectures import BY_A_BUTTON, TWO_LEADERS, experiment, slide, steps
 from tests.people.spoken import MAGNIFIED, scrolls_sideways
@@ -39,6 +40,8 @@ def test_the_back_row_reads_slides_and_polls_on_a_wall_that_stays_awake(open_pag
     held = on_plan(open_page, served, agenda, steps("raft-election", "timers"), TWO_LEADERS)
     lead, wall = held.lead, held.projector(script=COUNTING_LOCKS)
     wall.set_viewport_size({"width": 1280, "height": 720})
+    wall.keyboard.press("PageDown")  # this is not the lead's browser
+    expect(wall.get_by_text(text("class.clicker.no-rights")).first).to_be_in_viewport()
     button(wall, "class.full-screen").click()
     held.begin()
     expect(wall.locator(".k-board li").last).to_be_in_viewport(ratio=1)
@@ -63,7 +66,14 @@ def test_the_back_row_reads_slides_and_polls_on_a_wall_that_stays_awake(open_pag
     expect(wall.locator(".k-why")).to_have_css("font-size", "36px")
     expect_readable(wall)
     assert not barriers(wall)
+    address = wall.locator(".k-unbroken")
+    assert address.evaluate_all("all => all.map(it => it.offsetHeight < 40)") == [True, True]
 
+    held.say(LEAD, Ask("choices", "Who wins?", ("n1", "nobody")))
+    expect(wall.locator(".k-options li")).to_have_count(2)
+    wall.set_viewport_size({"width": 683, "height": 512})  # at 150 %, as few points as a large phone
+    wall.wait_for_function(IS_ABOVE, arg=[".k-asked", ".k-join"])
+    wall.set_viewport_size(WALL)
     question = "What happens when a leader is cut off with a follower? "
     held.say(LEAD, Ask("choices", question * 4, ("It still leads, but it can commit nothing at all",) * 5))
     expect(wall.locator(".k-options li")).to_have_count(5)
@@ -81,10 +91,11 @@ def test_a_lessons_pictures_have_room_on_wall_and_desk(open_page, served):
     parts = steps("raft-replication", "answer"), steps("zk-znodes", "child"), steps("2pc-blocks", "every")
     whole = ({"kind": "lesson", "minutes": 5, "lesson": it} for it in ("one-or-many", "split-brain"))
     held = on_plan(open_page, served, *parts, experiment(BY_A_BUTTON), *whole)
-    lead, wall = held.lead, held.projector()
+    lead, wall = held.lead, held.projector(script=BLOCKED)
     wall.set_viewport_size(WALL)
     held.begin()
     expect(wall.locator(".k-question")).to_be_visible()
+    expect(wall.locator(".k-line")).to_have_count(0)  # only the desk speaks of missing sockets
     expect(wall.locator('.cell[data-look="solid"]')).to_be_visible()
     sizes = "all => all.map(it => parseFloat(getComputedStyle(it).fontSize))"
     assert min(wall.locator(".stage-svg .cell text:visible").evaluate_all(sizes)) >= 24

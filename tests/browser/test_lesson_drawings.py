@@ -9,7 +9,7 @@ from tests.browser.pages import barriers
 from tests.browser.sizes import LAPTOP, PHONE
 from tests.people.controls import at_rest
 from tests.people.learner import lesson, to_the_end, with_stored
-from tests.people.moves import address_of, play
+from tests.people.moves import address_of, play, to_whole_room
 
 FILMED = "addEventListener('message', e => { globalThis.told = e.data; })"
 SHEET = "navigator.canShare = () => true; navigator.share = async it => { window.sent = it; };"
@@ -41,6 +41,16 @@ def test_a_challenge_shows_its_solution_in_a_frame_and_takes_a_drag_for_a_move(o
     for name in ("A hint", "Another hint", "Another hint", "Show the solution"):
         page.get_by_role("button", name=name).press("Enter")
     expect(page.frame_locator(".la-solution iframe").locator(".node.crashed")).to_have_count(3)
+    to_whole_room(page)
+    page.get_by_role("button", name="A hint").click()
+    expect(page.locator(".la-hints li")).to_have_count(1)
+    assert barriers(page, context=".la") == []
+
+    page.goto(served.address + address_of(served, "one-or-many/grow"))
+    play(page)
+    for name in ("A hint", "Another hint", "Show the solution"):
+        page.get_by_role("button", name=name).press("Enter")
+    expect(page.frame_locator(".la-solution iframe").locator(".node").first).to_be_visible()
 
     page.emulate_media(reduced_motion="reduce")
     page.goto(served.address + address_of(served, "raft-partition/depose"))

@@ -164,12 +164,24 @@ def shows_the_way_to_practice(open_page, name, size):
     expect_one_above_the_other(page, ".l-caption", "#practise", ".l-bar")
 
 
+def keeps_its_frame_on_the_closing_screens(open_page, step, size):
+    page = lesson(open_page, f"/lessons/{step}", size=size)
+    frame = page.locator("#world").bounding_box()
+    page.locator(".l-choice").first.click()
+    page.keyboard.press(">")
+    expect(page.locator(".l-verdict.wrong")).to_be_visible()
+    for screen in ("mistake", "explanation", "challenge", "ending"):
+        to_screen(page, screen)
+        assert page.locator("#world").bounding_box() == frame, screen
+
+
 WORDY = ("paxos-safe#too-low", "paxos-safe#three-blue", "pbft#prepare", "proof-of-work#paid")
 CARDS = [
     (fits_its_card, "transfer#isolated", PHONE),
     (shows_its_bounded_challenge, "3pc-partition?challenge=only-slow#only-slow", (360, 740)),
     (shows_the_way_to_practice, "pigeons", PHONE),
     (shows_its_challenge_after_an_answer, "kafka-acks#back", TALL_LAPTOP),
+    (keeps_its_frame_on_the_closing_screens, "zk-lock#share", PHONE),
     (fits_its_card, "how-many?challenge=three-votes#three-votes", PHONE),
     (fits_its_card, "cap#siblings", TALL_LAPTOP),
     (fits_its_card, "paxos-safe#latecomer", TALL_LAPTOP),
@@ -181,7 +193,7 @@ CARDS = [
 ]
 
 
-@pytest.mark.parametrize(("check", "step", "size"), sampled(CARDS, [*CARDS[:4], CARDS[-1]]))
+@pytest.mark.parametrize(("check", "step", "size"), sampled(CARDS, [*CARDS[:5], CARDS[-1]]))
 def test_the_bar_cuts_nothing_off_the_card(open_page, check, step, size):
     check(open_page, step, size)
 

@@ -4,8 +4,10 @@ import json
 from pathlib import Path
 
 import pytest
+from playwright.sync_api import expect
 
 from tests.browser.engines import press, started, wait_for
+from tests.browser.pages import barriers
 from tests.needs import need
 from tests.people.learner import released, with_stored
 from tests.people.progress import AT_RULE_7, contents, expect_both_games, load, play_both_games
@@ -33,6 +35,8 @@ def test_on_a_static_site_a_file_brings_both_games(visit, host):
     second = visit("/join/", anew=True)
     contents(second, host.address)
     load(second, file)
+    expect(second.locator("#said")).to_contain_text("Loaded")
+    assert barriers(second) == []
     expect_both_games(second, host.address)
 
 

@@ -5,9 +5,9 @@ from playwright.sync_api import expect
 
 from app.learn.lessons.rounds import ROUNDS
 from tests.browser.clock import stop_clock
-from tests.browser.pages import barriers
-from tests.browser.sizes import LAPTOP
-from tests.people.shop import centre, click, make, rest, solution_of, solved, touch
+from tests.browser.pages import barriers, check_looks
+from tests.browser.sizes import LAPTOP, PHONE
+from tests.people.shop import centre, click, make, rest, solution_of, solve, solved, touch
 from tests.people.spoken import LISTENING, spoken, wait_to_hear
 from tests.sweeping import sampled
 
@@ -15,6 +15,21 @@ FITS = """() => {
   const {scrollHeight, scrollWidth} = document.documentElement;
   return scrollHeight <= innerHeight && scrollWidth <= innerWidth;
 }"""
+
+
+def expect_no_barriers_in_chinese_and_in_the_finished_list(page, served):
+    page.goto(f"{served.address}/lessons/shop-split?lang=zh")
+    expect(page.locator("h1:visible")).to_contain_text("2")
+    assert solve(page, served) in ("won", "held")
+    check_looks(page, (PHONE, "dark"), ignoring=("minor", "moderate"))
+    for name in ROUNDS:
+        for step in served.http.get(f"/api/lessons/{name}").json()["steps"]:
+            key = f"quorumscope.progress.challenge:{name}/{step['id']}"
+            page.evaluate("key => localStorage.setItem(key, JSON.stringify({solved: true}))", key)
+    page.goto(f"{served.address}/lessons/break-it?lang=en")
+    expect(page.locator(".r-list .done")).to_have_count(7)
+    expect(page.locator("#moral")).to_be_visible()
+    check_looks(page, (LAPTOP, "light"), (PHONE, "dark"), ignoring=("minor", "moderate"))
 
 
 @pytest.mark.basic
@@ -45,6 +60,7 @@ def test_the_front_page_is_played_without_a_room_or_a_page_load(open_page, serve
     expect(page.locator("hgroup p")).to_contain_text("consensus")
     assert (documents, set(served.hub.rooms) - rooms) == ([], set())
     assert len([line for line in spoken(page) if "Three servers" in line]) <= 1
+    expect_no_barriers_in_chinese_and_in_the_finished_list(page, served)
 
 
 @pytest.mark.parametrize("name", sampled(ROUNDS, ["shop-split"]))

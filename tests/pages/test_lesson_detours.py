@@ -1,6 +1,7 @@
 """The teacher's desk and the wall, from a click on a server until the class is back in its lesson."""
 
 from tests.browser.sizes import LAPTOP, viewport
+from tests.pages.test_class_predictions import expect_quiet
 from tests.people.controls import text_of
 from tests.people.held import CONTEXT, crash, on_lesson, on_plan, skip_prediction
 from tests.simulated.expect import expect
@@ -79,6 +80,7 @@ def test_the_lesson_goes_on_with_the_sentence_that_was_left_until_the_desk_ends_
         assert page.evaluate("seen") == [left]
     lead.keyboard.press("PageDown")
     expect(wall.locator(".k-caption")).to_contain_text("saves its vote")
+    expect_quiet(lead)
     for key in ("class.end", "class.yes"):
         lead.get_by_role("button", name=text_of(key), exact=True).click()
     expect(wall.locator(".k-over")).to_be_visible()

@@ -5,10 +5,12 @@ import re
 
 import pytest
 
+from app.texts import catalogue
 from tests.browser.sizes import LAPTOP, PHONE
 from tests.people.held import on_lesson
 from tests.people.shop import make, rest, solve, solved, thing, touch
 from tests.simulated.expect import expect
+from tests.sweeping import sampled
 
 
 @pytest.mark.basic
@@ -64,12 +66,17 @@ def test_moves_outlast_a_lost_connection(open_page):
     assert len(page.refusals()) == 1
 
 
-def test_all_rounds_are_played_by_keyboard_and_lead_to_the_visitors_own_pictures(open_page, served):
-    page = open_page("/lessons", LAPTOP, ready=False, motion="reduce")
+@pytest.mark.parametrize(("locale", "size"), sampled([("en-GB", LAPTOP), ("zh-CN", PHONE)], 1))
+def test_all_rounds_are_played_by_keyboard_and_lead_to_the_visitors_own_pictures(
+    open_page, served, locale, size
+):
+    language = locale[:2]
+    words = catalogue(language, "rounds")
+    page = open_page("/lessons", size, ready=False, motion="reduce", locale=locale)
     page.locator("#rounds .le-go").click()
     expect(page.locator(".r-picture svg")).to_have_count(7)
     openings = page.locator(".r-picture").evaluate_all("all => all.map(it => it.innerHTML)")
-    page.get_by_role("link", name="Play round 1").click()
+    page.get_by_role("link", name=words["rounds.begin"]).click()
     for _ in range(8):
         assert solve(page, served) in ("won", "held"), page.url
         expect(page.locator(".sp-buttons button:focus")).to_have_count(1)
@@ -81,8 +88,8 @@ def test_all_rounds_are_played_by_keyboard_and_lead_to_the_visitors_own_pictures
     expect(page.locator(".primary:visible")).to_have_attribute("href", "/lessons/build-it")
     expect(page.locator("#moral")).to_be_visible()
     expect(page.locator("#raft")).to_have_attribute("href", "/lessons/raft-election?path=raft")
-    page.get_by_role("button", name="Dare a friend").click()
-    assert f"{served.address}/?lang=en" in page.locator("#said").inner_text() + page.clipboard
+    page.get_by_role("button", name=words["rounds.share"]).click()
+    assert f"{served.address}/?lang={language}" in page.locator("#said").inner_text() + page.clipboard
     page.locator('[data-round="shop-vanish"] .r-picture').click()
     page.wait_for_url("**/shop-vanish?moves=*")
     assert rest(page) == "won"
