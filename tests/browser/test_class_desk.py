@@ -13,7 +13,7 @@ from tests.browser.sizes import LAPTOP, PHONE, PROJECTOR, WIDE, viewport
 from tests.people.controls import switch_details
 from tests.people.desk import button, choose_part, end_class, next_part, reveal, text, unfold
 from tests.people.held import on_plan, on_room
-from tests.people.lectures import BREAK, VOTES, editor_of
+from tests.people.lectures import BLOCKED, BREAK, VOTES, editor_of
 from tests.people.spoken import LISTENING, wait_to_hear
 from tests.teach.classes.images import picture
 
@@ -29,11 +29,6 @@ IS_ON_TOP = """element => {
   const {left, right, top, bottom} = element.getBoundingClientRect();
   return [top + 2, bottom - 2].every(y => element.contains(document.elementFromPoint((left + right) / 2, y)));
 }"""
-BLOCKED = """window.WebSocket = class extends EventTarget {
-  static OPEN = 1; static CONNECTING = 0; static CLOSED = 3;
-  constructor() { super(); this.readyState = 0; setTimeout(() => this.onclose?.()); }
-  close() {}
-};"""
 
 
 def expect_whole(lead, *selectors):

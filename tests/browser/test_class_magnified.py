@@ -18,8 +18,9 @@ from tests.people.desk import (
     text,
     unfold,
 )
-from tests.people.held import CONTEXT, CRASHED, crash, on_lesson, on_plan, tell_to_the_end
+from tests.people.held import CRASHED, crash, on_lesson, on_plan, tell_to_the_end
 from tests.people.lectures import (
+    HAS_HEALED,
     LAPTOP_MAGNIFIED,
     TWO_LEADERS,
     VOTES,
@@ -43,8 +44,6 @@ FIGURE_BELOW_SENTENCE_PX = """() => {
   const {top} = document.querySelector('.k-caption .caption-words').getBoundingClientRect();
   return Math.max(...figure.map(el => el.getBoundingClientRect().bottom)) - top;
 }"""
-HAS_HEALED = f"""() => {{ const {{store}} = {CONTEXT};
-  return store.range(store.oldest, store.head).findLast(e => e.kind === 'command')?.body[0] === 'heal' }}"""
 
 
 def magnified(held):

@@ -7,10 +7,9 @@ from playwright.sync_api import expect
 from app.teach.classes.events import LEAD, Ask, End
 from tests.browser.pages import barriers
 from tests.browser.sizes import LAPTOP, PROJECTOR, WIDE, viewport
-from tests.browser.test_class_desk import BLOCKED
 from tests.people.desk import button, caption, go_to_screen, next_part, text
 from tests.people.held import crash, on_plan
-from tests.people.lectures import BY_A_BUTTON, TWO_LEADERS, experiment, slide, steps
+from tests.people.lectures import BLOCKED, BY_A_BUTTON, TWO_LEADERS, experiment, slide, steps
 from tests.people.spoken import MAGNIFIED, scrolls_sideways
 
 WALL = {"width": 1920, "height": 1080}

@@ -5,7 +5,7 @@ import pytest
 from tests.people.controls import switch_details
 from tests.people.desk import button, caption, press, text
 from tests.people.held import CONTEXT, CRASHED, PLAYHEAD, TIME, crash, on_lesson, on_plan, solve
-from tests.people.lectures import times_heard
+from tests.people.lectures import HAS_HEALED, times_heard
 from tests.people.spoken import LISTENING, wait_to_hear
 from tests.simulated.expect import expect
 
@@ -135,10 +135,6 @@ def test_a_challenge_that_is_typed_leads_to_its_shell(open_page, served):
     ada.locator("#z-line").fill("create -e /here")
     ada.locator("#z-line").press("Enter")
     expect(held.lead.get_by_text("Solved: 1 of 1")).to_be_visible()
-
-
-HAS_HEALED = f"""() => {{ const {{store}} = {CONTEXT};
-  return store.range(store.oldest, store.head).findLast(e => e.kind === 'command')?.body[0] === 'heal' }}"""
 
 
 def test_a_challenge_is_solved_by_keyboard(open_page, served):

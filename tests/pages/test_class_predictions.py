@@ -5,7 +5,6 @@ import re
 import pytest
 
 from tests.browser.sizes import LAPTOP
-from tests.limits import report_over
 from tests.people.controls import choose, from_menu, large_button, skip_to_result
 from tests.people.desk import (
     advance,
@@ -19,18 +18,10 @@ from tests.people.desk import (
     text,
 )
 from tests.people.held import PLAYHEAD, begun, crash, on_lesson, skip_prediction, tell_to_the_end
+from tests.people.lectures import expect_quiet
 from tests.people.rooms import Room
 from tests.people.spoken import LISTENING, wait_to_hear
 from tests.simulated.expect import expect
-
-MOST_CONTROLS = 15
-CONTROLS = """() => [...document.querySelectorAll('a[href], button, input, select, summary')]
-  .filter(it => it.checkVisibility({visibilityProperty: true}) && !it.closest('.hidden, .until-focused'))
-  .map(it => it.textContent.trim() || it.ariaLabel)"""
-
-
-def expect_quiet(lead):
-    report_over(MOST_CONTROLS, "controls", lead.evaluate(CONTROLS))
 
 
 def shown(page, *selectors):

@@ -1,9 +1,9 @@
 """The teacher's desk and the wall, from a click on a server until the class is back in its lesson."""
 
 from tests.browser.sizes import LAPTOP, viewport
-from tests.pages.test_class_predictions import expect_quiet
 from tests.people.controls import text_of
 from tests.people.held import CONTEXT, crash, on_lesson, on_plan, skip_prediction
+from tests.people.lectures import expect_quiet
 from tests.simulated.expect import expect
 
 DELAY_COMMANDS = f"""() => {{

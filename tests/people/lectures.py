@@ -3,6 +3,8 @@
 import json
 from pathlib import Path
 
+from tests.limits import report_over
+from tests.people.held import CONTEXT
 from tests.people.spoken import spoken
 from tests.simulated.expect import expect
 
@@ -24,6 +26,17 @@ BY_A_BUTTON = (
     "T_4gep5dzsdf599_LmY3FNv_BQz"
 )
 """In live ZooKeeper, one button has crashed the leader during a write that reaches only n2."""
+BLOCKED = """window.WebSocket = class extends EventTarget {
+  static OPEN = 1; static CONNECTING = 0; static CLOSED = 3;
+  constructor() { super(); this.readyState = 0; setTimeout(() => this.onclose?.()); }
+  close() {}
+};"""
+HAS_HEALED = f"""() => {{ const {{store}} = {CONTEXT};
+  return store.range(store.oldest, store.head).findLast(e => e.kind === 'command')?.body[0] === 'heal' }}"""
+MOST_CONTROLS = 15
+CONTROLS = """() => [...document.querySelectorAll('a[href], button, input, select, summary')]
+  .filter(it => it.checkVisibility({visibilityProperty: true}) && !it.closest('.hidden, .until-focused'))
+  .map(it => it.textContent.trim() || it.ariaLabel)"""
 
 
 def slide(words, **more):
@@ -107,3 +120,7 @@ def times_heard(page, words):
 
 def expect_focus_in(page, selector):
     expect(page.locator(f"{selector}:focus-within")).to_have_count(1)
+
+
+def expect_quiet(lead):
+    report_over(MOST_CONTROLS, "controls", lead.evaluate(CONTROLS))
