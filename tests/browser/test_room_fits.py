@@ -10,6 +10,7 @@ from tests.browser.pages import barriers, dress
 from tests.browser.sizes import LAPTOP, PHONE, PROJECTOR, WIDE
 from tests.people.controls import (
     DETAILS_ON,
+    drawn,
     in_header,
     open_class,
     show,
@@ -167,7 +168,10 @@ def test_words_are_whole_and_in_their_place_beside_another_stage_or_the_panel(op
             expect(page.locator(".board-control.on text")).to_have_text("Release")
             assert "…" not in "".join(page.locator("svg .board text").all_text_contents()), width
         switch_details(page)
+    expect(page.locator(".clock")).to_be_hidden()
     tab(page, "ZAB").click()
+    page.wait_for_selector(".node.leads")
+    drawn(page)
     show(page, "shell")
     field, printed = (page.locator(it).bounding_box() for it in ("#z-line", ".z-screen"))
     assert field["width"] > 0.6 * printed["width"]

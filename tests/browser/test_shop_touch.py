@@ -4,6 +4,7 @@ import re
 
 from playwright.sync_api import expect
 
+from tests.browser.clock import pass_time
 from tests.browser.fingers import ON_A_PHONE, Fingers
 from tests.browser.sizes import PHONE
 from tests.people.shop import centre, rest, thing
@@ -18,6 +19,7 @@ def on_a_phone(open_page, path):
 def go_to(page, address):
     page.goto(address)
     rest(page)
+    pass_time(page, 1)  # until the picture stands where the story has ended
 
 
 def test_a_finger_cuts_and_carries_and_a_second_one_cancels(open_page, served):

@@ -7,6 +7,7 @@ import {
   HTMLElement,
   HTMLInputElement,
   HTMLSelectElement,
+  MouseEvent,
   OffscreenCanvas,
   PropertySymbol,
   SVGElement,
@@ -97,6 +98,13 @@ const updateSelectedness = HTMLSelectElement.prototype[PropertySymbol.updateSele
 HTMLSelectElement.prototype[PropertySymbol.updateSelectedness] = function (option) {
   updateSelectedness.call(this, option ?? [...this.querySelectorAll('option')].findLast(it => it.selected));
 };
+
+for (const axis of ['x', 'y'])
+  Object.defineProperty(MouseEvent.prototype, axis, {
+    get() {
+      return this[`client${axis.toUpperCase()}`];
+    },
+  });
 
 define(HTMLInputElement.prototype, {webkitdirectory: false});
 

@@ -76,7 +76,7 @@ export class PageWindow {
     define(globalThis, {
       ...timersOf(around.clock),
       ...placeOf(url, tab),
-      ...STAND_INS,
+      ...standIns(),
       window: globalThis,
       self: globalThis,
       top: globalThis,
@@ -256,7 +256,8 @@ const observerOf = entryOf =>
     }
   };
 
-const STAND_INS = {
+/** They are made for each page, because a test may change them. */
+const standIns = () => ({
   FileReader: class {
     async readAsText(file) {
       const bytes = await file.bytes();
@@ -291,4 +292,4 @@ const STAND_INS = {
   print: nothing,
   scrollTo: nothing,
   scrollBy: nothing,
-};
+});
