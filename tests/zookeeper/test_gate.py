@@ -307,6 +307,16 @@ def test_undo_of_a_protection_opens_nothing(world: World) -> None:
     assert json.loads(export(world, path="/a"))["znodes"][0]["withheld"]
 
 
+def test_a_znode_that_is_opened_with_other_data_keeps_its_earlier_secret(world):
+    world.type("create /a the-secret auth::cdrwa")
+    line = world.room.tree.current.timeline
+    earlier = world.served.inside(lambda: line.head)
+    world.type("set /a harmless")
+    world.type("setAcl /a world:anyone:cdrwa")
+    assert json.loads(export(world, path="/a"))["znodes"][0]["text"] == "harmless"
+    assert json.loads(export(world, path="/a", seq=earlier))["znodes"][0]["withheld"]
+
+
 def test_a_parents_acl_protects_its_children_only_with_the_option_r(world: World) -> None:
     for line in ("create /a", "create /a/child the-secret", "setAcl /a auth::cdrwa"):
         world.type(line)

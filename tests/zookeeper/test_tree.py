@@ -406,15 +406,6 @@ def test_without_admin_the_hashes_of_digests_are_hidden(server: Server) -> None:
     assert server.read(GetAcl("/p")) == AclOf(acl, server.stat("/p"))
 
 
-def test_data_and_acl_each_count_and_check_a_version_of_their_own(server):
-    server.create("/p")
-    assert [server.set("/p", b"", version) for version in (0, 1)] == [Code.OK] * 2
-    assert server.set_acl("/p", OPEN, 2) is not Code.OK
-    assert server.set_acl("/p", OPEN, 0) is Code.OK
-    assert server.set("/p", b"", 1) is not Code.OK
-    assert (server.stat("/p").version, server.stat("/p").aversion) == (2, 1)
-
-
 def test_who_am_i(server: Server) -> None:
     server.identities = (*ADDRESS, ALICE)
     assert server.read(WhoAmI()) == Identities((("ip", "10.0.0.7"), ("digest", "alice")))

@@ -1,5 +1,6 @@
 """A page can learn that a link would replace who the browser is, and nothing changes until it insists."""
 
+from app.teach.web.course_access import seat_cookie
 from tests.teach.classes.held import Browser, Class
 from tests.teach.courses.term import PLAN, Pupil, Term, get, token_of
 
@@ -24,6 +25,15 @@ def test_another_students_link_needs_consent_and_the_own_does_not(served):
     Browser(served).post(enter, 200, token=link_of(bo), replace=False)
     ada.browser.post(enter, 200, token=link_of(bo))
     assert Pupil(term, ada.browser).id == bo.id
+
+
+def test_another_students_link_gives_up_the_seats_of_the_one_before(served):
+    term = Term(served)
+    ada, bo, held = term.student("Ada"), term.student("Bo"), term.open_class()
+    ada.attend()
+    assert seat_cookie(held) in ada.browser.http.cookies
+    ada.browser.post(f"{term.path}/enter", 200, token=link_of(bo))
+    assert seat_cookie(held) not in ada.browser.http.cookies
 
 
 def test_namesakes_are_told_apart_by_their_numbers(served):
