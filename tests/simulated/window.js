@@ -4,6 +4,7 @@ import {deflateRawSync, deflateSync, gunzipSync, gzipSync, inflateRawSync, infla
 import {GlobalWindow, HTMLAnchorElement, HTMLElement} from 'happy-dom';
 import {Surroundings} from '../visitors/surroundings.js';
 import {brush, define, nothing} from './elements.js';
+import {noteGlobals, restoreGlobals} from './globals.js';
 import {mediaOf} from './media.js';
 import {follow, placeOf, send} from './place.js';
 import {classesSeen} from './selectors.js';
@@ -42,15 +43,6 @@ export const addressOf = url => {
   return pathname + search;
 };
 
-/** The globals of a window in which no script has run. @type {Set<string>|undefined} */
-let browsersOwn;
-
-/** Deletes what the page before, or its test, has put on `window`. */
-function forgetGlobals() {
-  for (const name of Object.getOwnPropertyNames(globalThis))
-    if (browsersOwn?.has(name) === false) Reflect.deleteProperty(globalThis, name);
-}
-
 export class PageWindow {
   /** It replaces the window of the page before.
    * @param {import('./tab.js').Tab} tab @param {string} url @param {string} html */
@@ -64,7 +56,7 @@ export class PageWindow {
       height,
       settings: {...settings, handleDisabledFileLoadingAsSuccess: true},
     }));
-    forgetGlobals();
+    restoreGlobals();
     for (const name of namesOf(inner)) define(globalThis, {[name]: inner[name]});
     define(document, {visibilityState: 'visible', hidden: false});
     const addListener = document.addEventListener;
@@ -108,7 +100,7 @@ export class PageWindow {
       getAnimations: () => [],
     });
     classesSeen.clear();
-    browsersOwn ??= new Set(Object.getOwnPropertyNames(globalThis));
+    noteGlobals();
     document.write(html);
   }
 

@@ -114,3 +114,13 @@ def test_a_hard_limit_may_be_reached_but_not_passed(limits, operation, fits):
     server.create(limits_path("/p"), limits)
     server.create(stats_path("/p"))
     assert server.code(operation) is (Code.OK if fits else Code.QUOTA_EXCEEDED)
+
+
+def test_data_and_acl_each_count_and_check_a_version_of_their_own():
+    server = Server()
+    server.create("/p")
+    assert [server.set("/p", b"", version) for version in (0, 1)] == [Code.OK] * 2
+    assert server.set_acl("/p", o.OPEN, 2) is not Code.OK
+    assert server.set_acl("/p", o.OPEN, 0) is Code.OK
+    assert server.set("/p", b"", 1) is not Code.OK
+    assert (server.stat("/p").version, server.stat("/p").aversion) == (2, 1)
