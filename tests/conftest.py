@@ -106,9 +106,9 @@ def postgresql(common_folder: Path, pytestconfig: pytest.Config) -> Iterator[Pos
 
 @pytest.hookimpl(wrapper=True, optionalhook=True)
 def pytest_xdist_auto_num_workers(config: pytest.Config) -> Generator[None, int, int]:
-    """One worker for each processor, and two in the suites that often wait for browsers and servers."""
+    """One worker for each processor, and one more in the suites that often wait for browsers and servers."""
     processors = yield
-    return min(MAX_WORKERS, processors if config.getoption("suite") in (None, "basic") else 2 * processors)
+    return min(MAX_WORKERS, processors if config.getoption("suite") in (None, "basic") else processors + 1)
 
 
 def pytest_configure(config: pytest.Config) -> None:

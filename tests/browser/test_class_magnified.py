@@ -54,7 +54,7 @@ def magnified(held):
 
 
 def comes_into_window(part, seconds=2):
-    """Once it is on the page, it is in the window within so many of the page's seconds."""
+    """Once it is on the page, it is in the window within these seconds of the page's clock."""
     pass_time(part.page, until=part)
     for _ in range(2 * seconds):
         pass_time(part.page, 0.5)

@@ -13,7 +13,7 @@ def sentences(verdict):
 
 
 def story(judge, service, *steps, **config):
-    """Return the story of the last step. A number lets so many milliseconds pass."""
+    """Return the story of the last step. A number is a wait in milliseconds."""
     line = Timeline(read_config({"services": [service], "nodes": 5, "clients": 1, "seed": 1} | config))
     for step in (1500, *steps[:-1]):
         line.advance(line.time + 1000 * step) if isinstance(step, int) else line.execute(step)

@@ -27,5 +27,5 @@ def words_in(verdict):
 
 
 def reaching(count):
-    """Return the steps of a write whose copies reach only so many followers."""
+    """Return the steps of a write whose copies reach only this number of followers."""
     return [WRITE, 25, *(f"drop * {{0}} -> {{{i}}}" for i in range(count + 1, 5))]

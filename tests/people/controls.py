@@ -162,7 +162,7 @@ AT_REST = """async pictures => {
 
 
 def at_rest(page: Page, seen: str, pictures: int = 5) -> Any:
-    """What this expression gives as soon as so many pictures in a row have not changed it."""
+    """What this expression gives once it has stayed the same for this number of pictures."""
     return page.evaluate(AT_REST % seen, pictures)
 
 

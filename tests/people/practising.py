@@ -81,7 +81,7 @@ def next_question(page):
 
 
 def leave_seconds(page, seconds):
-    """Stop the date so long before the exam's deadline."""
+    """Stop the date these seconds before the exam's deadline."""
     page.evaluate(f"(now => {{ Date.now = () => now; }})({SITTING}.deadline - {seconds * 1000})")
 
 

@@ -28,7 +28,7 @@ def under_way(service, size, seed):
 
 
 def arrangement(service, names, reached, fault):
-    """Return the commands by which the write reaches so many others, and the servers that are left."""
+    """Return the commands by which the write reaches this number of others, and the servers that are left."""
     sender, *others = names
     losses = [f"drop {CARRIERS[service]} {sender} -> {name}" for name in others[reached:]]
     gone = [sender, others[0]] if fault in ("two crashes", "partition") and len(names) > 3 else [sender]

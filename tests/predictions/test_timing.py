@@ -31,7 +31,7 @@ def check(line, asked, timing):
 
 
 def after_copies(service, reached, wait_us=0):
-    """Return a run in which a write reaches so many others, and its servers, the sender first."""
+    """Return a run in which a write reaches this number of others, and its servers, the sender first."""
     line, names = under_way(service, 5, seed=1)
     *losses, _ = arrangement(service, names, reached, "crash")[0]
     for text in losses:

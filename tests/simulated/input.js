@@ -84,7 +84,7 @@ function edit(field, value, inputType, caret = value.length, data = '') {
   fire(field, InputEvent, 'input', {inputType});
 }
 
-/** Replaces the selection, or without one so many characters before the caret. */
+/** Replaces the selection, or without one `erased` characters before the caret. */
 function insert(field, text, inputType = 'insertText', erased = 0) {
   const {value} = field;
   const [start, end] = [field.selectionStart ?? value.length, field.selectionEnd ?? value.length];
