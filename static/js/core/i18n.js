@@ -60,6 +60,8 @@ export class I18n extends Emitter {
     this.wordsOf = service => service;
     /** What a protocol of one's own says, where the catalogues have nothing; `zh:KEY` says it in that language. @type {Record<string, string>} */
     this.own = {};
+    /** The `own` texts of the run before, which stays on screen until the next has come. @type {Record<string, string>} */
+    this.formerOwn = {};
     /** What a lens says itself. @type {(key: string) => {en?: string, zh?: string}|undefined} */
     this.ofLens = () => undefined;
     /** The paper's section of a rule. @type {(service: string, rule: string) => string} */
@@ -156,7 +158,7 @@ export class I18n extends Emitter {
 
   /** What is not here yet is fetched, and said as soon as it has come. @param {string} key */
   pattern(key) {
-    const text = this.text(key);
+    const text = this.text(key) ?? this.formerOwn[key];
     if (text !== undefined) return text;
     if (this.extent === 'all') return this.language in this.catalogues ? missingText(key) : '';
     this.complete();

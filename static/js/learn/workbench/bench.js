@@ -211,7 +211,7 @@ export class Bench {
     this.recorded = '';
     this.ran = source;
     this.lines.forget();
-    this.ctx.i18n.own = made.texts;
+    Object.assign(this.ctx.i18n, {formerOwn: this.ctx.i18n.own, own: made.texts});
     forget();
     if (isRecorded) shown.takeOver(made);
     else shown.room(made);
