@@ -10,7 +10,6 @@ from tests.browser.pages import barriers, dress
 from tests.browser.sizes import LAPTOP, PHONE, PROJECTOR, WIDE
 from tests.people.controls import (
     DETAILS_ON,
-    drawn,
     in_header,
     open_class,
     show,
@@ -171,7 +170,7 @@ def test_words_are_whole_and_in_their_place_beside_another_stage_or_the_panel(op
     expect(page.locator(".clock")).to_be_hidden()
     tab(page, "ZAB").click()
     page.wait_for_selector(".node.leads")
-    drawn(page)
+    page.locator(":focus").evaluate_all("all => all.forEach(it => it.blur())")  # the menu takes no shortcuts
     show(page, "shell")
     field, printed = (page.locator(it).bounding_box() for it in ("#z-line", ".z-screen"))
     assert field["width"] > 0.6 * printed["width"]

@@ -11,6 +11,10 @@ from tests.sweeping import sampled
 
 MEDIAN_RUN = "31-1139659"
 """Its seed and time of crash, with the longer time-out. It plays until a point is chosen."""
+CLICK_THE_LAST_POINT = r"""path => {
+  const [clientX, clientY] = path.getAttribute('d').split('M').at(-1).match(/[\d.]+/g).map(Number);
+  path.dispatchEvent(new MouseEvent('click', {bubbles: true, clientX, clientY}));
+}"""
 
 
 def calculator(open_page, path="/outage"):
@@ -28,7 +32,7 @@ def test_a_longer_time_out_is_a_longer_outage_and_a_point_is_a_run(open_page):
     page.wait_for_selector("#outage[data-state=ready]")
     player = page.locator("#o-player")
     expect(player).to_have_attribute("data-run", MEDIAN_RUN)
-    page.locator(".o-dots.answered").click(force=True)
+    page.locator(".o-dots.answered").evaluate(CLICK_THE_LAST_POINT)
     expect(player).not_to_have_attribute("data-run", MEDIAN_RUN)
     expect(player.locator(".f-words")).to_contain_text("is the leader, and the client sends")
 

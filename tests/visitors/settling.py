@@ -17,8 +17,8 @@ def live(browser: Browser, service: str, room: Room | None = None) -> Experiment
 
 
 def after(browser: Browser, service: str, commands: list[str | int], **config: object) -> Experimenter:
-    """A room in which these commands were given without a story, as in a lesson. A number lets so many
-    microseconds pass."""
+    """A room in which these commands were given without a story, as in a lesson. A number is a wait in
+    microseconds."""
     room = make_room(read_config({"services": [service], "nodes": 3, "clients": 2} | config))
     line = room.tree.current.timeline
     for command in (1_000_000, *commands):

@@ -9,7 +9,6 @@ import pytest
 from PIL import Image
 from starlette.routing import Route
 
-from app.rendering.first_picture import FirstPictures
 from app.rendering.headers import frame_headers
 from app.rendering.scripts import modules_of
 from app.server.application import all_routers
@@ -29,7 +28,7 @@ def every_page() -> list[str]:
 
 @pytest.mark.ci
 def test_only_what_is_made_for_it_may_be_framed(served: Served, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(served.state, "pictures", FirstPictures(lambda *_: asyncio.sleep(0, "")))
+    monkeypatch.setattr(served.state.pictures, "_compute", lambda *_: asyncio.sleep(0, ""))
 
     def policy(path: str) -> str:
         return served.http.get(path, headers=HTML).headers["content-security-policy"]
