@@ -120,12 +120,16 @@ def test_on_a_laptop_rows_keep_their_places_and_results_are_in_sight(open_page, 
     sessions_and_watches_fit_a_phone(page)
 
 
-def every_child_can_be_reached(room, page, count):
+@pytest.mark.parametrize("count", sampled([2000, 5000], 1))
+def test_every_one_of_thousands_of_children_can_be_reached(open_page, served, count):
+    room, page = visit(open_page, served, creating("/many"))
+    expect(row(page, "/many")).to_be_visible()
     for start in range(0, count, 1000):
         room.command(creating(*(f"/many/{n:04}" for n in range(start, start + 1000))))
     expect(page.locator(f'[aria-setsize="{count}"]').first).to_be_attached()
     tree, search = page.get_by_role("tree"), page.get_by_role("searchbox")
     tree.press("End")
+    expect(tree.get_by_role("treeitem", name=f"/many/{count - 1:04}", selected=True)).to_be_attached()
     tree.press("ArrowUp")
     expect(tree.get_by_role("treeitem", name=f"/many/{count - 2:04}", selected=True)).to_be_in_viewport()
     assert tree.get_by_role("treeitem").count() < 20
@@ -140,10 +144,9 @@ def every_child_can_be_reached(room, page, count):
     expect(row(page, "/many/1777")).to_be_in_viewport()
 
 
-@pytest.mark.parametrize("children", sampled([2000, 5000], 1))
-def test_in_a_crowd_every_client_and_every_child_can_be_reached(open_page, served, children):
+def test_in_a_crowd_every_client_can_be_reached(open_page, served):
     queue = [f"tell c{n} run lock-demo /lock 999999999" for n in range(2, 10)]
-    room, page = visit(open_page, served, creating("/many"), *queue, clients=9)
+    _, page = visit(open_page, served, creating("/many"), *queue, clients=9)
     dress(page, (LAPTOP[0], 540))  # a laptop has room for all nine
     expect(page.locator(".zt-unseated")).to_be_visible()
     expect(page.locator('.zt-client[data-node="c1"]')).to_have_count(0)
@@ -159,5 +162,3 @@ def test_in_a_crowd_every_client_and_every_child_can_be_reached(open_page, serve
         expect(holder).to_contain_text("has the lock")
         assert abs(release.bounding_box()["y"] - holder.locator(".zt-body").bounding_box()["y"]) < 5
         release.click()
-    dress(page, LAPTOP)
-    every_child_can_be_reached(room, page, children)
