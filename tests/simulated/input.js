@@ -189,14 +189,6 @@ const ACTIONS = {
     choose(el, {value: option.value});
   },
   upload: (el, files) => choose(Object.defineProperty(el, 'files', {value: withFiles(files), configurable: true}), {}),
-  drop: (el, files) =>
-    void fire(
-      el,
-      class extends Event {
-        dataTransfer = {files: withFiles(files), types: ['Files']};
-      },
-      'drop',
-    ),
   dispatch: (el, type, how) => void fire(el, Event, type, how),
 };
 

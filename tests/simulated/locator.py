@@ -221,8 +221,5 @@ class Locator(Finder):
     def set_input_files(self, files: Any) -> None:
         self._act("upload", [_file(it) for it in (files if isinstance(files, list) else [files])], force=True)
 
-    def drop_files(self, *files: Any) -> None:
-        self._act("drop", [_file(it) for it in files], force=True)
-
     def dispatch_event(self, type: str) -> None:
         self._act("dispatch", type, force=True)

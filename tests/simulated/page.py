@@ -87,11 +87,6 @@ class Page(Tab, Finder):
         self.call("tab", "change", device, settles=True)
         self.let_react()
 
-    def set_hidden(self, is_hidden: bool) -> None:
-        """A hidden tab has timers, but no frames."""
-        self.call("tab", "hide", is_hidden, settles=True)
-        self.let_react()
-
     # -- time ------------------------------------------------------------------------------------------------
 
     def let_react(self) -> None:

@@ -163,11 +163,6 @@ export class Tab {
     this.window.resize();
   }
 
-  hide(isHidden) {
-    this.window.around.setHidden(isHidden);
-    document.dispatchEvent(new Event('visibilitychange'));
-  }
-
   leave() {
     attempt(() => this.window.close());
   }
