@@ -16,6 +16,7 @@ const CELLS = [
 const shot = ({lens, more, position, absent}) =>
   shotOf({
     ...{i18n, absent, lens: {...LENS, ...lens}, players: {}, requests: {}, timingOut: [], names: {}},
+    cast: {clients: []},
     view: viewOf(LENS, [{}, {}, {}], more),
     position: {...NO_PLOT, subject: [], cells: [], ...position},
   });

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import {test} from 'node:test';
 
 import './document.js';
+import {castOf} from '../../static/js/figure/ring/cast.js';
 import {shotOf} from '../../static/js/figure/ring/shot.js';
 import {clientsOf} from '../../static/js/figure/ring/shot-clients.js';
 import {majorityOf} from '../../static/js/figure/ring/shot-majority.js';
@@ -16,12 +17,14 @@ import {NO_PLOT, i18n, lensOf, textOf, viewOf} from './hand-made.js';
 const RAFT = lensOf('raft', raft, {groups: [['', ['role', 'currentTerm']]]});
 const state = role => ({role, currentTerm: 2, log: []});
 const THREE = ['leader', 'follower', 'follower'].map(state);
-const sceneOf = (more, position, rest) => ({
-  ...{lens: RAFT, i18n, time: 100, players: {}, requests: {}, timingOut: [], names: {n1: 'n1', n2: 'n2', n3: 'n3'}},
-  view: viewOf(RAFT, THREE, more),
-  position: {...NO_PLOT, subject: [], cells: [], ...position},
-  ...rest,
-});
+const withCast = scene => ({...scene, cast: castOf({store: {range: () => []}}, scene)});
+const sceneOf = (more, position, rest) =>
+  withCast({
+    ...{lens: RAFT, i18n, time: 100, players: {}, requests: {}, timingOut: [], names: {n1: 'n1', n2: 'n2', n3: 'n3'}},
+    view: viewOf(RAFT, THREE, more),
+    position: {...NO_PLOT, subject: [], cells: [], ...position},
+    ...rest,
+  });
 const SHELF = {
   role: [],
   hasCrown: true,

@@ -3,6 +3,7 @@
 
 import {isJustBroken, lawsOnStage} from '../../core/laws.js';
 import {markOf, pendingNetwork, withPendingCrashes} from '../../core/pending.js';
+import {castOf} from './cast.js';
 import {askedBy, viewAfterAction} from './requests.js';
 import {endOf} from '../story/motion.js';
 import {pictureIn} from '../choice.js';
@@ -88,7 +89,7 @@ export function sceneOf(ctx, view, time) {
   const clients = ids.filter(id => view.nodes[id].client && lens.client in view.nodes[id].services);
   const position = positionOf(ctx, view);
   const early = position.told.at(-1)?.narration.params.earlyIds ?? [];
-  /** @type {Scene} */ const scene = {
+  /** @type {Omit<Scene, 'cast'>} */ const scene = {
     lens,
     i18n,
     time,
@@ -102,5 +103,6 @@ export function sceneOf(ctx, view, time) {
     names: Object.fromEntries(ids.map(id => [id, nameOf(ctx, view, id)])),
     isBroken: hasBrokenLaw(ctx, view),
   };
-  return ctx.beat?.sceneOf(scene, ctx) ?? scene;
+  const directed = ctx.beat?.sceneOf(/** @type {Scene} */ (scene), ctx) ?? scene;
+  return {...directed, cast: castOf(ctx, directed)};
 }

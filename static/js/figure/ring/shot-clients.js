@@ -1,7 +1,6 @@
-/** Chooses and describes the clients in a frame: the one that the story is about, and a second if it has its own request. */
+/** Describes the cast's clients for one frame. */
 
 import {clientName} from '../../core/words.js';
-import {MOST_CLIENTS} from '../choice.js';
 import {wordsOf} from './shot-servers.js';
 
 /** @import {Asked} from '../../lenses/shared/asked.js' */
@@ -55,22 +54,9 @@ function exchangeOf({i18n, view, requests}, id) {
   return {request, answer: [{text: fittingForm(asked.answer), tone}], mood};
 }
 
-/** Returns the clients to draw, at most two, preferring those that the story is about. They stay in the cluster's order, so
- * that they keep their positions. @param {Scene} scene */
-function chosenClients({requests, position: {subject, told}, view, i18n}) {
-  const all = Object.keys(requests);
-  const ofStory = told.flatMap(({narration}) => [narration.client ?? [], narration.subject].flat()).reverse();
-  const waiting = all.filter(id => requests[id]?.outcome === 'waiting');
-  const others = all.filter(id => requests[id] || view.nodes[id].status !== 'up');
-  const ranked = [...new Set([...subject, ...ofStory, ...waiting, ...others])].filter(id => all.includes(id));
-  if (ranked.length) return all.filter(id => ranked.slice(0, MOST_CLIENTS).includes(id));
-  // One idle client is enough, unless they have names such as Anna and Bob, which a challenge's task may use.
-  return all.filter((id, i) => i === 0 || (i < MOST_CLIENTS && clientName(id, i18n) !== id));
-}
-
 /** @param {Scene} scene @returns {Client[]} */
 export function clientsOf(scene) {
-  return chosenClients(scene).map(id => {
+  return scene.cast.clients.map(id => {
     const exchange = exchangeOf(scene, id);
     const lines = scene.requests[id] ? [exchange.request, exchange.answer] : [exchange.answer];
     const note = lines.map(wordsOf).join(', ');

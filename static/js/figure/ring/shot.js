@@ -25,6 +25,7 @@ import {serverOf, timeLeft} from './shot-servers.js';
  * @property {number} time
  * @property {Shot['picture']} picture
  * @property {Position} position
+ * @property {import('./cast.js').Cast} cast
  * @property {Record<string, import('../../lenses/shared/asked.js').Asked|null>} requests of each client, since the latest action
  * @property {string[]} timingOut the servers whose timers are marked to fire
  * @property {Record<string, string>} names with which a screen reader begins each server
