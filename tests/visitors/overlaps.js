@@ -76,13 +76,3 @@ export function frames(ctx, {withMarkup}) {
     return ['ring', 'lined'].flatMap(picture => SIZES.map(size => frameIn(ctx, {...said, picture}, size, withMarkup)));
   });
 }
-
-/** The present moment at one of the widths, in the page's language and with all its messages. @param {{width: number}} asked */
-export function frame(ctx, {width}) {
-  const {shown} = ctx.playhead;
-  const shot = shotOf(sceneOf(ctx, shown.view, shown.time));
-  const size = SIZES.find(([it]) => it === width);
-  const layout = layOut(shot, ...size);
-  const markup = markupOf([...pictureShapes(shot, layout), ...flightShapes(ctx, shown, shot, layout)]);
-  return {...frameIn(ctx, shot, size), markup};
-}

@@ -10,7 +10,6 @@ import argparse
 import re
 import sys
 from collections import defaultdict
-from contextlib import suppress
 from dataclasses import dataclass, field
 from itertools import product
 from pathlib import Path
@@ -19,16 +18,12 @@ from typing import Any
 
 from app.pictures.painted import png
 from app.pictures.picture import Size, standalone
-from app.resources import SCENARIOS, STATIC
-from app.sim.errors import Refused
-from app.sim.scenario import read_file
-from tests.rooms.people import make_room
-from tests.visitors.inviting import SETTLED
+from app.resources import STATIC
+from tests.judge.films.films import press_under_faults, settled_room
 from tests.visitors.visitors import Browser, Control, Visitor, browsing
-from tests.visitors.walk import PATIENCE_SECONDS, possible, press, press_any, walk
+from tests.visitors.walk import PATIENCE_SECONDS, possible, press, walk
 
 SERVICES = ("2pc", "3pc", "paxos", "multi-paxos", "raft", "zookeeper")
-FAULTY_ROUNDS = 6
 
 
 @dataclass
@@ -52,40 +47,15 @@ class Reader(Visitor):
     """A visitor who keeps every new frame. Only those with faults have markup, unless all are asked for."""
 
     def __init__(self, browser: Browser, service: str, servers: int = 5, with_markup: bool = False) -> None:
-        config = read_file(SCENARIOS / "live.toml").config
-        room = make_room(config.model_validate(config.model_dump(exclude_unset=True) | {"nodes": servers}))
-        room.tree.current.timeline.advance(SETTLED)
         self.frames: list[Frame] = []
-        self._servers = [f"n{number + 1}" for number in range(servers)]
         self._with_markup = with_markup
-        super().__init__(room, browser, service)
+        super().__init__(settled_room(servers), browser, service)
 
     def look(self, press: str = "", control: Control | None = None, **how) -> None:
         super().look(press, control, **how)
         if self.page.shown:
             drawn = self._browser.draw(ask="frames", withMarkup=self._with_markup)
             self.frames += [Frame(self.page.caption, **frame) for frame in drawn]
-
-    def press_under_faults(self, rng: Random) -> None:
-        """Each round has a fault, a button, and sometimes a repair."""
-        for _ in range(FAULTY_ROUNDS):
-            one, *others = rng.sample(self._servers, len(self._servers))
-            cut = rng.randrange(len(others))
-            sides = f"{one} {' '.join(others[:cut])} | {' '.join(others[cut:])}"
-            self._give(
-                rng.choice([f"crash {one}", f"pause {one}", f"partition {sides}", f"cut {one} {others[0]}"])
-            )
-            if (pressed := press_any(self, rng)) and pressed.conclusion:
-                self.look_until(lambda: self.page.is_over, PATIENCE_SECONDS)
-            if rng.random() < 0.5:
-                self._give(
-                    "heal", *(f"{verb} {it}" for verb in ("restart", "resume") for it in self._servers)
-                )
-
-    def _give(self, *commands: str) -> None:
-        for command in commands:
-            with suppress(Refused):
-                self.room.command(command, None)
 
 
 def sweep(browser: Browser, service: str, servers: int, seed: int | None = None) -> list[Frame]:
@@ -94,7 +64,7 @@ def sweep(browser: Browser, service: str, servers: int, seed: int | None = None)
     if seed is None:
         walk(reader, to_the_end=True)
     else:
-        reader.press_under_faults(Random(seed))
+        press_under_faults(reader, Random(seed))
     reader.leave()
     return reader.frames
 

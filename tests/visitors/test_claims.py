@@ -13,7 +13,7 @@ from app.sim.timeline import Timeline
 from app.texts import LANGS
 from tests.rooms.people import make_room
 from tests.sweeping import sampled
-from tests.visitors.claims import LONGEST_SECONDS, play, sentences_of, visitor_of
+from tests.visitors.claims import LONGEST_SECONDS, play_to_the_end, sentences_of, visitor_of
 from tests.visitors.visitors import Browser, Visitor, browsing
 
 CLAIMS = list(claims().values())
@@ -75,9 +75,9 @@ def test_a_command_from_outside_ends_the_script() -> None:
 @pytest.mark.parametrize("lang", sampled(LANGS, 1))
 def test_it_says_only_its_sentences_and_ends_in_time(claim: Claim, lang: str, browser: Browser) -> None:
     """The page's clock is simulated, so the time does not depend on the machine."""
-    played = play(claim, browser, lang)
-    assert list(map(plain, played.said)) == list(map(plain, sentences_of(claim, lang)))
-    assert played.seconds < LONGEST_SECONDS
+    visitor = visitor_of(claim, browser, lang)
+    assert play_to_the_end(visitor) < LONGEST_SECONDS
+    assert list(map(plain, visitor.said)) == list(map(plain, sentences_of(claim, lang)))
 
 
 def at_sentence(claim: Claim, browser: Browser, number: int) -> Visitor:

@@ -6,16 +6,17 @@
 
 import {messages, say} from './lines.js';
 import {Clock, makeContext} from '../judge/theatre.js';
+import {Camera} from '../judge/films/camera.js';
 import {OrderJudge} from '../judge/order.js';
 import {StoryJudge} from '../judge/stories.js';
 import {air, reduceMotion} from './air.js';
 import {controls, look} from './controls.js';
-import {frame, frames} from './overlaps.js';
+import {frames} from './overlaps.js';
 import {mountParts, soon} from './parts.js';
 import {openTab} from './surroundings.js';
 import * as tryIt from './try-it.js';
 import {sends} from '../../static/js/core/events.js';
-import {playerOf} from '../../static/js/room/actions/common.js';
+import {command, experiment, playerOf} from '../../static/js/room/actions/common.js';
 import {askedAfter} from '../../static/js/room/actions/invitations.js';
 import '../../static/js/figure/story/room-player.js'; // or it would take some frames to load
 import '../../static/js/figure/story/why.js';
@@ -93,9 +94,15 @@ class Visitor {
     this.socket.onopen();
   }
 
+  /** @param {string[]} commands which have one story together */
+  give(commands) {
+    const given = commands.length > 1 ? experiment(this.ctx, commands, {isArranged: true}) : command(this.ctx, commands[0]);
+    given.catch(error => this.notices.push(this.ctx.actions.explain(error)));
+  }
+
   /** @param {{heard: string[], aim?: string, press?: string, control?: [string, any], turn?: string, ms: number}} frame `control`: an action
    * with its target; `turn`: the protocol to look at; `aim`: the button on which the mouse comes to rest */
-  async draw({heard, aim, press, control, turn, stuck, ms, chunks = []}) {
+  async draw({heard, aim, press, control, turn, commands, stuck, ms, chunks = []}) {
     for (const [url, chunk] of chunks) {
       wanted.get(url)?.(chunk);
       wanted.delete(url);
@@ -105,11 +112,13 @@ class Visitor {
     await soon();
     if (turn) this.ctx.showing.choose(...turn.split(' '));
     if (control) this.ctx.actions.run(...control);
+    if (commands) this.give(commands);
     if (aim) this.invitations.aim(this.invitations.buttons.find(({el}) => el.textContent === aim));
     if (press) this.invitations.buttons.find(({el}) => el.textContent === press).el.click();
     await soon();
     if (ms !== null) this.clock.tick(ms);
     this.order?.look();
+    this.camera?.look();
     const {narrator, lens, playhead} = this.ctx;
     const {player, roomPlayer: {plan, openAction}} = playhead;
     const beat = narrator.narrationOf(lens.service);
@@ -214,11 +223,15 @@ async function title(ctx) {
 /** What has been told at the wrong moment since this was first asked. */
 const misplaced = ctx => [...(visitor.order ??= new OrderJudge(ctx)).wrong];
 
+const startFilming = (ctx, {options}) => Boolean((visitor.camera = new Camera(ctx, visitor.caption, options)));
+const films = () => visitor.camera.take();
+const filmLesson = async (_ctx, asked) => (await import('../judge/films/lesson.js')).filmLesson(asked);
+
 /** @type {Visitor} */ let visitor;
 /** What is asked of the page besides a picture. */
-const ANSWERS = {air, reduceMotion, frame, frames, shot, ...tryIt, beats, why, controls, look, copies, cost, blocked, figure, journey, misplaced, touchable, timers, mode, isAtRest, tab, asQuietRoom, prediction, otherEnding, title};
+const ANSWERS = {air, reduceMotion, frames, startFilming, films, filmLesson, shot, ...tryIt, beats, why, controls, look, copies, cost, blocked, figure, journey, misplaced, touchable, timers, mode, isAtRest, tab, asQuietRoom, prediction, otherEnding, title};
 for (const frame of messages()) {
   if (frame.enter) visitor = await Visitor.enter(frame.enter, frame.show);
-  const answer = (await ANSWERS[frame.ask]?.(visitor.ctx, frame)) ?? (await visitor.draw({heard: [], ms: 0, ...frame}));
+  const answer = (await ANSWERS[frame.ask]?.(visitor?.ctx, frame)) ?? (await visitor.draw({heard: [], ms: 0, ...frame}));
   say(answer);
 }

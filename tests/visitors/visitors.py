@@ -157,6 +157,10 @@ class Visitor(Person):
             heard, self.raw = self.raw, []
             self._draw(heard=heard, press=press, ms=None)
 
+    def give(self, *commands: str) -> None:
+        """Give commands on this page, as one action."""
+        self._draw(heard=[], commands=commands, ms=0)
+
     def aim_at(self, label: str) -> None:
         """Leave the mouse on that button."""
         self._draw(heard=[], aim=label, ms=0)
@@ -171,6 +175,11 @@ class Visitor(Person):
         """What can be pressed now besides the invitations."""
         offered: list[Control] = self._browser.draw(ask="controls")
         return offered
+
+    @property
+    def is_at_rest(self) -> bool:
+        """Whether the present sentence's movement is over."""
+        return bool(self._browser.draw(ask="isAtRest"))
 
     @property
     def sight(self) -> dict[str, Any]:
