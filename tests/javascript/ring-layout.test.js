@@ -3,6 +3,7 @@ import test from 'node:test';
 import {bandOutline} from '../../static/js/figure/ring/band.js';
 import {boxAround, gapBetween, isInside, overlaps} from '../../static/js/figure/ring/geometry.js';
 import {labelsOf} from '../../static/js/figure/ring/labels.js';
+import {seatingFor} from '../../static/js/figure/ring/cast-seats.js';
 import {layOut} from '../../static/js/figure/ring/layout.js';
 import {routeOf} from '../../static/js/figure/ring/routes.js';
 import {shortened, widthOf} from '../../static/js/figure/ring/text.js';
@@ -15,7 +16,7 @@ const subsetsOf = ids => Array.from({length: 2 ** ids.length}, (_, bits) => ids.
 
 function shotOf(count, {marks = {}, ...more} = {}) {
   const cellsOf = id => ['4', '5', '6'].map(key => ({key, text: 'x=8', look: 'pale', ...(key === '5' && marks[id])}));
-  return {
+  const shot = {
     picture: 'ring',
     servers: idsOf(count).map(id => ({id, status: 'up', shelf: {cells: cellsOf(id), role: [{text: 'FOLLOWING'}]}})),
     clients: [{id: 'c1', request: [{text: 'write x=8'}], answer: [{text: 'waiting'}]}],
@@ -25,6 +26,8 @@ function shotOf(count, {marks = {}, ...more} = {}) {
     cutLinks: [],
     ...more,
   };
+  const order = {servers: idsOf(count), clients: shot.clients.map(({id}) => id)};
+  return {...shot, seating: seatingFor(order, [], [shot.sides])};
 }
 
 function forEachRing(check) {
@@ -93,32 +96,33 @@ test('a wall stands between two servers exactly if they are on different sides',
   });
 });
 
-test('the client stands beside a server of its own side', () => {
-  const layout = layOut(
-    shotOf(5, {
-      sides: [
-        ['n1', 'n2', 'c1'],
-        ['n3', 'n4', 'n5'],
-      ],
-    }),
-    ...ROOMS.laptop,
-  );
-  assert.ok(['n1', 'n2'].includes(Object.keys(layout.seats).at(-1)));
-});
-
-test('two clients on different sides each stand on their own side of the wall', () => {
+test('a wall stands between a client and a server exactly if they are on different sides', () => {
+  const clients = ['c1', 'c2'].map(id => ({id, request: [{text: id}], answer: []}));
   forEachRing((count, room, what) => {
     const ids = idsOf(count);
-    const clients = ['c1', 'c2'].map(id => ({id, request: [{text: id}], answer: []}));
-    for (const side of subsetsOf(ids).filter(it => it.length && it.length < count)) {
-      const sides = [side, ids.filter(id => !side.includes(id))].map((servers, i) => [...servers, clients[i].id]);
-      const layout = layOut(shotOf(count, {sides, clients}), ...room);
-      const seated = Object.keys(layout.seats);
-      assert.ok(sides[0].includes(seated.at(-1)) && sides[1].includes(seated[0]), `${what}: ${side} cut off`);
-      const [c1, c2] = clients.map(({id}) => layout.clients[id]);
-      if (c1.x === c2.x) assert.ok(c1.y > c2.y && crossingsOf([c1, c2], layout.walls[0]) === 1, what);
-    }
+    for (const side of subsetsOf(ids).filter(it => it.includes('n1') && it.length < count))
+      for (const near of subsetsOf(['c1', 'c2'])) {
+        const own = [...side, ...near];
+        const sides = [own, [...ids, 'c1', 'c2'].filter(id => !own.includes(id))];
+        const layout = layOut(shotOf(count, {sides, clients}), ...room);
+        const [[topId, top]] = Object.entries(layout.seats);
+        for (const {id} of clients) {
+          const isWalled = crossingsOf([layout.clients[id], top], layout.walls[0]) % 2 === 1;
+          assert.equal(isWalled, own.includes(id) !== own.includes(topId), `${what}: ${id}, ${own} cut off`);
+        }
+      }
   });
+});
+
+test('a client that reaches no server has a wall around it', () => {
+  const {walls, clients} = layOut(shotOf(3, {sides: [idsOf(3), ['c1']]}), ...ROOMS.phone);
+  assert.ok(walls.length === 1 && isInside(clients.c1, walls[0]));
+});
+
+test('a server that a lesson has not brought in yet keeps its seat', () => {
+  const shot = shotOf(5);
+  const [few, all] = [{...shot, servers: shot.servers.slice(0, 3)}, shot].map(it => layOut(it, ...ROOMS.laptop));
+  assert.deepEqual(few.seats.n3, all.seats.n3);
 });
 
 test('a note is shown, and at its own server', () => {

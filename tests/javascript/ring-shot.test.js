@@ -10,7 +10,7 @@ import {clientsOf} from '../../static/js/figure/ring/shot-clients.js';
 import {majorityOf} from '../../static/js/figure/ring/shot-majority.js';
 import {cellInWords, serverOf, timeLeft} from '../../static/js/figure/ring/shot-servers.js';
 import {shotInWords} from '../../static/js/figure/ring/shot-words.js';
-import {ringOrder, unwalledCuts} from '../../static/js/figure/ring/walls.js';
+import {unwalledCuts} from '../../static/js/figure/ring/walls.js';
 import raft from '../../static/js/lenses/raft.js';
 import {NO_PLOT, i18n, lensOf, textOf, viewOf} from './hand-made.js';
 
@@ -240,11 +240,4 @@ test('a partition is a wall with its sides together, and any other cut is a link
   assert.deepEqual([parted.sides, unwalledCuts(parted)], [[['n1', 'n3'], ['n2']], [['n1', 'n3']]]);
   const whole = shotOf(sceneOf({network: {cut: [['n1', 'n2']]}}));
   assert.deepEqual([whole.sides, whole.cutLinks], [[], [['n1', 'n2']]]);
-  const servers = ['n1', 'n2', 'n3', 'n4'].map(id => ({id}));
-  const order = (...sides) =>
-    ringOrder({servers, sides, clients: [{id: 'c1'}]})
-      .map(it => it.id)
-      .join();
-  assert.equal(order(['n1', 'n3'], ['n2', 'n4', 'c1']), 'n1,n3,n2,n4');
-  assert.equal(order(['n1', 'n4'], ['n2', 'n3', 'c1']), 'n3,n4,n1,n2');
 });

@@ -64,11 +64,18 @@ export function pendingNetwork({playhead, direction}, network) {
   return [...commandsOf(playhead), ...(direction?.planned ?? [])].filter(isDrawn).reduce(networkAfter, network);
 }
 
+/** The groups that a command splits the cluster into. None, unless it is a `partition`. @param {string} command */
+export const groupsOf = command =>
+  /^partition (.+\|.+)$/
+    .exec(command)?.[1]
+    .split('|')
+    .map(side => side.trim().split(/\s+/)) ?? [];
+
 /** @param {NetworkState} network @param {string} command @returns {NetworkState} */
 function networkAfter(network, command) {
   if (command === 'heal') return {...network, groups: [], cut: []};
-  const sides = /^partition (.+\|.+)$/.exec(command)?.[1].split('|');
-  if (sides) return {...network, groups: sides.map(side => side.trim().split(/\s+/))};
+  const groups = groupsOf(command);
+  if (groups.length) return {...network, groups};
   const [, verb, src, arrow, dst] = /^(cut|mend) (\S+) (->|--) (\S+)$/.exec(command) ?? [];
   if (!verb) return network;
   /** @type {[string, string][]} */ const links = [[src, dst]];

@@ -2,6 +2,7 @@
  * the cast, and decides none of this again. */
 
 import {clientsInCast} from './cast-clients.js';
+import {seatingOf} from './cast-seats.js';
 
 /** @import {Ctx} from '../../types.js' */
 /** @import {Scene} from './shot.js' */
@@ -9,10 +10,11 @@ import {clientsInCast} from './cast-clients.js';
 /**
  * @typedef {object} Cast
  * @property {string[]} clients by their places
+ * @property {import('./types.js').Seating} seating
  */
 
 /** @param {Ctx} ctx @param {Omit<Scene, 'cast'>} scene @returns {Cast} */
 export function castOf(ctx, scene) {
   const clients = clientsInCast(ctx, scene);
-  return {clients};
+  return {clients, seating: seatingOf(ctx, scene, clients)};
 }

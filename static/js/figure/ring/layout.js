@@ -3,28 +3,42 @@
 import {ringGeometry} from './geometries.js';
 import {rowsLayout} from './rows.js';
 import {cornerSeat, ringSeat} from './seats.js';
-import {areClientsApart, bySide, ringOrder, wallsOf} from './walls.js';
+import {wallsOf} from './walls.js';
 
 /** @import {Fitted} from './geometries.js' */
-/** @import {Layout, Shot} from './types.js' */
+/** @import {Layout, Order, Server, Shot} from './types.js' */
 
 /** On a phone, a ring of more servers than this has no room for labels above their cells. */
 const MOST_LABELLED_ON_PHONE = 5;
 
+/** @param {Server[]} servers @param {Order} order */
+const inOrder = (servers, order) => order.servers.flatMap(id => servers.filter(it => it.id === id));
+
 /** @param {Shot} shot @param {Fitted} geometry */
-const fitsRing = ({servers, shelves}, {name, angles}) =>
+const fitsRing = (
+  {
+    seating: {
+      corners: {servers},
+    },
+    shelves,
+  },
+  {name, angles},
+) =>
   (servers.length === 1 || servers.length in angles) &&
   !(name === 'phone' && shelves.hasLabels && servers.length > MOST_LABELLED_ON_PHONE);
 
 /** @param {Shot} shot @param {Fitted} geometry @param {number} width @param {number} height @returns {Layout} */
 export function ringLayout(shot, geometry, width, height) {
   const {name, hub, sizes} = geometry;
-  const seats = Object.fromEntries(ringOrder(shot).map((it, place) => [it.id, ringSeat(it, place, shot, geometry)]));
-  const [top] = Object.values(seats);
-  // On a phone the clients are stacked, and the lower one is next to the ring's last server. If a partition separates
-  // them, swap them, so that the first client is beside its own side.
-  const placed = name === 'phone' && areClientsApart(shot) ? shot.clients.toReversed() : shot.clients;
-  const clients = Object.fromEntries(placed.map(({id}, place) => [id, cornerSeat(place, top, geometry)]));
+  const order = name === 'phone' ? shot.seating.stacked : shot.seating.corners;
+  const ring = {servers: order.servers, shelves: shot.shelves};
+  const seats = Object.fromEntries(
+    inOrder(shot.servers, order).map(it => [it.id, ringSeat(it, order.servers.indexOf(it.id), ring, geometry)]),
+  );
+  const top = ringSeat(shot.servers[0], 0, ring, geometry);
+  const clients = Object.fromEntries(
+    shot.clients.map(({id}) => [id, cornerSeat(order.clients.indexOf(id), top, geometry)]),
+  );
   return {geometry: name, isLined: false, width, height, hub, sizes, seats, clients, walls: []};
 }
 
@@ -34,6 +48,6 @@ export function layOut(shot, width, height) {
   const layout =
     geometry && fitsRing(shot, geometry)
       ? ringLayout(shot, geometry, width, height)
-      : rowsLayout(shot, bySide(shot), width, height);
+      : rowsLayout(shot, inOrder(shot.servers, shot.seating.rows), width, height);
   return {...layout, walls: wallsOf(shot, layout)};
 }

@@ -21,17 +21,20 @@ import {timerShapes} from './timers.js';
 /** While time runs, the timer arcs around the servers are redrawn at this interval. */
 const RIM_INTERVAL_MS = 100;
 
-/** Slightly longer than the transition in ring.css that slides the servers between the ring and the rows. */
-const LINE_UP_MS = 1000;
+/** Slightly longer than the transition in ring.css that slides the servers to other seats. */
+const SLIDE_MS = 1000;
 
-/** While the servers slide between the ring and the rows, hides the elements that cannot slide with them, and fades those in
+/** While the servers slide to other seats, hides the elements that cannot slide with them, and fades those in
  * afterwards. @param {Element} svg @param {Set<Element>} sliding the cells and labels that were there before */
 function showAfterSlide(svg, sliding) {
   for (const el of svg.querySelectorAll('.cell, [data-label], .glow, .lines, .ruling, .flights')) {
     if (sliding.has(el)) continue;
-    el.animate({opacity: [0, 0, 1], offset: [0, 0.7, 1]}, LINE_UP_MS).startTime = document.timeline.currentTime;
+    el.animate({opacity: [0, 0, 1], offset: [0, 0.7, 1]}, SLIDE_MS).startTime = document.timeline.currentTime;
   }
 }
+
+/** Returns a string that changes when the servers change seats. @param {Layout} layout */
+const arrangementOf = ({isLined, seats}) => `${isLined} ${Object.keys(seats)}`;
 
 /** Whether the only change since the last frame is that the simulation has advanced. @param {Changed} changed */
 const isOnlyTime = changed => Object.keys(changed).every(what => ['time', 'seq', 'events'].includes(what));
@@ -113,7 +116,7 @@ export class RingStage {
     else {
       const layout = layOut(shot, size.width, size.height);
       const moves = this.drawn !== null && !changed.size && !changed.scrubbed && !ctx.playhead.reduced();
-      const regroups = moves && layout.isLined !== this.drawn?.layout.isLined;
+      const regroups = moves && arrangementOf(layout) !== (this.drawn && arrangementOf(this.drawn.layout));
       const sliding = regroups && new Set(this.svg.querySelectorAll('.cell, [data-label]'));
       this.drawn = {scene, shot, layout, key};
       this.surface = surfaceOf(shot, layout, this.flights, ctx);

@@ -74,8 +74,8 @@ function shelfBelow({x, y}, r, height, {disc, shelfWidth, gap, roleType}, rolePl
   return {shelf, card, role, isShelfBelow: true};
 }
 
-/** @param {Server} server @param {number} place its number, clockwise from the top @param {Shot} shot @param {Fitted} geometry
- * @returns {Seat} */
+/** @param {Server} server @param {number} place its number, clockwise from the top @param {{servers: string[], shelves: Shot['shelves']}} ring all that have a seat
+ * @param {Fitted} geometry @returns {Seat} */
 export function ringSeat(server, place, {servers, shelves}, geometry) {
   const {sizes, name, hub, radii} = geometry;
   const disc = discPlace(place, servers.length, geometry);

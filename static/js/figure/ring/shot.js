@@ -91,6 +91,7 @@ export function shotOf(scene) {
     picture,
     servers,
     clients,
+    seating: scene.cast.seating,
     shelves,
     majority: lens.isUnconcluded ? null : majorityOf(scene),
     sides: sides.length > 1 ? sides : [],

@@ -32,12 +32,19 @@
 /** A majority to highlight, with the two parts of its label: `count`, such as “3 of 5”, and `words`, such as “voted for n2”.
  * @typedef {{members: string[], count: string, words: string}} Majority */
 
+/** Servers and clients by their places. One that a frame does not show keeps its place.
+ * @typedef {{servers: string[], clients: string[]}} Order */
+
+/** The order for each layout: a ring with the clients in its `corners`, a phone's ring with the clients `stacked` at the left,
+ * and `rows`. @typedef {{corners: Order, stacked: Order, rows: Order}} Seating */
+
 /**
  * All that one frame shows, except the messages. Nothing changes it once it is made.
  * @typedef {object} Shot
  * @property {'ring'|'lined'} picture the one that is asked for. The layout lines the servers up anyway if a ring has no room
  * @property {Server[]} servers
  * @property {Client[]} clients at most two
+ * @property {Seating} seating
  * @property {Omit<Shelves, 'servers'>} shelves what all shelves have in common
  * @property {Majority|null} majority
  * @property {string[][]} sides the groups of a partition, with their clients. Empty without one
