@@ -4,10 +4,11 @@ import './document.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {decodeEvent, reduce} from '../../static/js/core/reduce.js';
-import {filledSlots} from '../../static/js/figure/ring/counted.js';
+import {countsOf} from '../../static/js/figure/ring/counted.js';
 import {direct} from '../../static/js/figure/story/director.js';
 import {baseLens} from '../../static/js/lenses/base.js';
 import {Moment} from '../../static/js/lenses/shared/boards/moment.js';
+import {Scene} from '../../static/js/lenses/shared/scene.js';
 import raftLens from '../../static/js/lenses/raft.js';
 import {told} from './told.js';
 
@@ -22,7 +23,8 @@ const [ASKED, COMMITTED, CRASHED] = [185_000, 225_000, 231_500];
 test('the slots of copies fill only with servers that have the entry', () => {
   const stretch = {before: viewAt(ASKED), events: between(ASKED, COMMITTED), began: ASKED, end: COMMITTED};
   const beat = direct(lens, stretch).beats.findLast(({slots}) => slots);
-  assert.deepEqual(filledSlots(beat, viewAt(COMMITTED), COMMITTED, lens).names, ['n1', 'n5']);
+  const [count] = countsOf(beat, COMMITTED);
+  assert.deepEqual(lens.supporters(new Scene(viewAt(COMMITTED), lens), count), ['n1', 'n5']);
 });
 
 test('the phases of the write say how many were counted, and how many have it', () => {

@@ -1,36 +1,51 @@
-/** Works out which servers have answered a request for a quorum so far, and whether they form a majority yet. */
+/** Works out which servers a story's sentences have counted for a quorum, and of which of them that is still true. */
 
-/** @import {Ctx, View} from '../../types.js' */
+import {Scene as Cluster} from '../../lenses/shared/scene.js';
+
 /** @import {Band, Narration} from '../story/types.js' */
-/** The progress of a quorum. `need` is the number of answers required, and `names` are the servers that have answered.
- * @typedef {{label: string, node: string, need: number, names: string[]}} Filled */
+/** @import {Scene} from './shot.js' */
+/** The servers that have been counted for a quorum so far. `need` is the size of that quorum.
+ * @typedef {Band & {need: number}} Count */
 
-/** Matches the labels of quorums that decide something, such as votes. Other labels only count the servers that are left after
- * a fault. */
-const DECIDING = /\.(votes|promises|acceptances|copies|synced|yes)$/;
+/** Matches the labels of majorities that decide something. A transaction needs every vote, so its count is not among them. */
+const DECIDING = /\.(votes|promises|acceptances|copies|synced)$/;
 
-/** Returns the servers among `ids` that really store the leader's latest entry from this client. A leader with a deliberate bug
- * can count a copy that does not exist. @param {string[]} ids @param {string} leader @param {string|undefined} client
- * @param {View} view @param {Ctx['lens']} lens */
-function holders(ids, leader, client, {nodes}, lens) {
-  const stateOf = (/** @type {string} */ id) => nodes[id]?.services[lens.service]?.state ?? {};
-  const latestIn = (/** @type {string} */ id) =>
-    lens.entries(stateOf(id))?.findLast((/** @type {any} */ it) => it.command?.client === client)?.command.serial;
-  const serial = client && latestIn(leader);
-  return ids.filter(id => !serial || latestIn(id) >= serial || lens.compacted?.(stateOf(id)));
+/** Returns the counts of a sentence, with the servers that have answered by `time`.
+ * @param {Narration} narration @param {number} time @returns {Count[]} */
+export function countsOf({band, slots}, time) {
+  const counts = band ? [{...band, need: band.members.length}] : [];
+  if (!slots) return counts;
+  const {names, ...quorum} = slots;
+  return [...counts, {...quorum, members: names.flatMap(([name, at]) => (at <= time ? [name] : []))}];
 }
 
-/** Returns the quorum that a story's sentence is about, with the servers that have answered by `time`, or null.
- * @param {Narration} narration @param {View|null|undefined} view @param {number} time @param {Ctx['lens']} lens @returns {Filled|null} */
-export function filledSlots({slots, client}, view, time, lens) {
-  if (!slots) return null;
-  const answered = slots.names.flatMap(([name, at]) => (at <= time ? [name] : []));
-  const isOfCopies = view && slots.label === 'beat.slots.copies';
-  return {...slots, names: isOfCopies ? holders(answered, slots.node, client, view, lens) : answered};
+/** Returns the story's deciding counts so far, oldest first. A claim has several episodes, so only its present sentence
+ * counts. @param {Scene} scene */
+function countsSoFar({position: {told}, time}) {
+  const isClaim = told.at(-1)?.narration.event;
+  const counts = told.slice(isClaim ? -1 : 0).flatMap(({narration}) => countsOf(narration, time));
+  return counts.filter(({label}) => DECIDING.test(label));
 }
 
-/** @param {Filled|null} slots @returns {Band|null} */
-export function bandOf(slots) {
-  const isDecided = slots && DECIDING.test(slots.label) && slots.need > 1 && slots.names.length >= slots.need;
-  return isDecided ? {label: slots.label, node: slots.node, members: slots.names} : null;
+/** Returns the servers of a count for which its fact holds now. @param {Scene} scene @param {Band} count */
+function supportersOf({lens, view}, count) {
+  if (!view.nodes[count.node]) return [];
+  const own = lens.supporters?.(new Cluster(view, lens), count);
+  return own ?? (view.nodes[count.node].status === 'crashed' ? [] : count.members);
+}
+
+/** Returns the latest majority that the story has counted. Returns null once its fact has ended, or the story has begun to
+ * count the same thing again. An earlier majority never comes back in its place. @param {Scene} scene @returns {Band|null} */
+export function standingBand(scene) {
+  const counts = countsSoFar(scene);
+  const latest = counts.findLast(({members, need}) => need > 1 && members.length >= need);
+  if (!latest || latest !== counts.findLast(({label}) => label === latest.label)) return null;
+  return supportersOf(scene, latest).length === latest.members.length ? latest : null;
+}
+
+/** Returns the number to draw on a leader's rim, or 0. It is the size of the leader's band, and without one, the story's
+ * latest count if that is this leader's. @param {Scene} scene @param {string} id */
+export function countedFor(scene, id) {
+  const count = [standingBand(scene), countsSoFar(scene).at(-1)].find(it => it?.node === id);
+  return count ? supportersOf(scene, count).length : 0;
 }

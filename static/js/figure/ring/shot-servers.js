@@ -5,7 +5,9 @@ import {statusWord} from '../../core/words.js';
 import {unheardIn} from '../../lenses/shared/unheard.js';
 import {roleAt} from '../board/headed.js';
 import {clockText, ringOf} from '../stage/facts.js';
+import {countedFor} from './counted.js';
 
+/** @import {View} from '../../types.js' */
 /** @import {Cell, Phrase, Shelf, Tone} from '../../lenses/shared/shelf-types.js' */
 /** @import {Scene} from './shot.js' */
 /** @import {Server} from './types.js' */
@@ -20,13 +22,20 @@ export function timeLeft({lens, view, time, timingOut}, id) {
   return timingOut.includes(id) ? 0 : Math.max(0, 1 - passed);
 }
 
+/** Whether a running server was down when this story began. Once it has won an election, that explains nothing any more.
+ * @param {Scene} scene @param {string} id */
+function hasRestarted({lens, view, position}, id) {
+  const before = position.told[0]?.before?.nodes[id];
+  const isElected = lens.hasLogShelves && leaders(view, lens).includes(id);
+  return before?.status === 'crashed' && before.since > 0 && !isElected;
+}
+
 /** Returns the texts for a server's conditions, such as “crashed”, “not heard” or “restarted”, the most serious first.
  * @param {Scene} scene @param {string} id @returns {Phrase} */
 function conditionsOf(scene, id) {
-  const {lens, i18n, view, position} = scene;
+  const {lens, i18n, view} = scene;
   const node = view.nodes[id];
   if (node.status === 'crashed') return [{text: statusWord(scene, node)}];
-  const before = position.told[0]?.before?.nodes[id];
   /** @type {[words: string|false|undefined, tone?: Tone][]} */
   const all = [
     [node.status === 'paused' && statusWord(scene, node), 'ink'],
@@ -34,7 +43,7 @@ function conditionsOf(scene, id) {
     [node.byzantine && i18n.t(`stage.lie.${node.byzantine}`), 'bad'],
     [node.trap && i18n.t('board.shelf.trap')],
     [clockText(node, i18n)],
-    [before?.status === 'crashed' && before.since > 0 && i18n.t('stage.status.restarted')],
+    [hasRestarted(scene, id) && i18n.t('stage.status.restarted')],
   ];
   return all.flatMap(([text, tone]) => (text ? [{text, tone}] : []));
 }
@@ -76,9 +85,25 @@ export function isSpare({lens, view}, id) {
   return Boolean(lens.isOutsider?.(id, states()));
 }
 
-/** Whether a server has led at some time in this story. @param {Scene} scene @param {string} id */
-const hasLed = ({lens, position}, id) =>
-  !lens.isLeaderless && position.told.some(({before}) => leaders(before, lens).includes(id));
+/** Whether a crashed server led when the story last saw it run, and has not entered a later term since.
+ * @param {Scene} scene @param {string} id */
+function ledUntilCrash({lens, view, position}, id) {
+  const eraIn = (/** @type {View} */ it) => lens.era(it.nodes[id].services[lens.service]?.state ?? {});
+  const isBeforeCrash = (/** @type {View} */ {nodes}) =>
+    nodes[id]?.status !== 'crashed' || nodes[id].since !== view.nodes[id].since;
+  const last = position.told.flatMap(({before}) => before ?? []).findLast(isBeforeCrash);
+  return Boolean(!lens.isLeaderless && last && leaders(last, lens).includes(id) && eraIn(view) <= eraIn(last));
+}
+
+/** Returns the count on a running server's rim. A candidate's comes with its shelf, and a leader's from the story, so that it
+ * agrees with the band. @param {Scene} scene @param {string} id @param {Shelf} shelf */
+function rimOf(scene, id, {votes}) {
+  const {lens, view} = scene;
+  if (votes || !lens.hasLogShelves) return votes;
+  return lens.standing(view.nodes[id].services[lens.service]?.state ?? {}) === 'follows'
+    ? undefined
+    : countedFor(scene, id) || undefined;
+}
 
 /** @param {Scene} scene @param {string} id @param {Shelf} shelf @returns {Server} */
 export function serverOf(scene, id, shelf) {
@@ -91,9 +116,11 @@ export function serverOf(scene, id, shelf) {
   return {
     id,
     status,
-    shelf: isDown ? {...shelf, role, hasCrown: false, votes: undefined} : {...shelf, role},
+    shelf: isDown
+      ? {...shelf, role, hasCrown: false, votes: undefined}
+      : {...shelf, role, votes: rimOf(scene, id, shelf)},
     isSubject: id === position.subject[0] && !isDown,
-    hasFallenCrown: isDown && hasLed(scene, id),
+    hasFallenCrown: isDown && ledUntilCrash(scene, id),
     isObserver: Boolean(lens.isObserver?.(id)) || lens.standing(services[lens.service]?.state ?? {}) === 'observes',
     isSpare: !isDown && isSpare(scene, id),
     timer: timeLeft(scene, id),
