@@ -118,13 +118,14 @@ class Visitor {
     await soon();
     if (ms !== null) this.clock.tick(ms);
     this.order?.look();
-    this.camera?.look();
     const {narrator, lens, playhead} = this.ctx;
     const {player, roomPlayer: {plan, openAction}} = playhead;
     const beat = narrator.narrationOf(lens.service);
     const {conclusion = [], result: last, end = 0} = plan?.stories[lens.service] ?? {};
     const isResult = last && beat && (beat.from > last.from || (beat.key === last.key && beat.from === last.from)) && playhead.shown.time >= Math.min(end, last.to);
     await soon();
+    const untrue = this.judge.look();
+    this.camera?.look(untrue);
     return {
       sent: sent.splice(0),
       wanted: [...wanted.keys()],
@@ -140,7 +141,7 @@ class Visitor {
       waits: player?.state.name === 'waiting',
       state: playhead.activity.name,
       looks_back: !playhead.shown.live,
-      untrue: this.judge.look(),
+      untrue,
       names: Object.fromEntries(this.invitations.buttons.map(({id, el}) => [el.textContent, id.split('.').at(-1)])),
       suggested: this.invitations.buttons.find(({el}) => el.classList.contains('suggested'))?.el.textContent ?? '',
       shown: this.ctx.playhead.shown.seq,

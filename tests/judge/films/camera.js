@@ -1,40 +1,60 @@
 /** Keeps the frames that a stage shows: when a sentence begins, midway through its movement, and at rest. */
 
+import {endedBy} from '../../../static/js/core/events.js';
 import {pictureIn} from '../../../static/js/figure/choice.js';
 import {airOf} from '../../../static/js/figure/ring/flights-placed.js';
+import {airShapes} from '../../../static/js/figure/ring/flights-shapes.js';
+import {pictureShapes} from '../../../static/js/figure/ring/picture.js';
 import {frameOf, frameShapes} from '../../../static/js/figure/ring/still.js';
 import {movementMs} from '../../../static/js/figure/story/motion.js';
 import {markupOf} from '../overlaps.js';
+import {faultsOf} from './checks.js';
+import {Truth} from './truth.js';
 
 /**
  * @typedef {object} Frame
  * @property {string} sentence
  * @property {string} place the sentence's number in its story, or its step in a lesson
+ * @property {string} [step] of a lesson
  * @property {'begins'|'midway'|'rests'} phase
- * @property {any} narration the director's sentence, unless it is a lesson's
- * @property {any} shown the moment, with the cluster's true state as `view`
- * @property {any} lens
+ * @property {{text: string, tone: string}[]} words the coloured words of the sentence
+ * @property {string[]} untrue the sentence's claims (tests/judge/claims) that have failed since the frame before
+ * @property {Truth} truth
+ * @property {any} i18n
  * @property {any} shot
  * @property {Record<string, any>} layouts by device
- * @property {any[]} flights
+ * @property {any[]} flights as on a phone. A lost one has the kind of the event that has ended it as `ending`
+ * @property {string[]} texts all that a phone shows, if the picture rests
  * @property {string} [markup]
  */
 /** `sizes` has each device's picture. Frames get markup for the device `drawn`.
  * @typedef {{sizes: Record<string, [number, number]>, drawn?: string}} Options */
 
+/** @returns {string[]} */
+const textsOf = shapes =>
+  shapes.filter(Array.isArray).flatMap(([tag, , ...children]) => {
+    return tag === 'text' ? children.map(it => (Array.isArray(it) ? it[2] : it)).join('') : textsOf(children);
+  });
+
+const withEnding = (flight, {store}, {seq}) =>
+  flight.state === 'lost' ? {...flight, ending: store.range(flight.id, seq).find(it => endedBy(it) === flight.id)?.kind} : flight;
+
 /** The present frame, or null if the stage has no ring. @param {Options} options @returns {Frame|null} */
 export function frameNow(ctx, {sizes, drawn}, told) {
   const {shown} = ctx.playhead;
   if (!shown.view || pictureIn(ctx, shown.view) === 'details') return null;
-  const frames = Object.entries(sizes).map(([device, size]) => [device, frameOf(ctx, shown, ...size)]);
-  const [[, {shot, layout}]] = frames;
+  const {shot, layout} = frameOf(ctx, shown, ...sizes.phone);
+  const air = airOf(ctx, shown, shot, layout);
   return {
+    words: [],
+    untrue: [],
     ...told,
-    shown,
     shot,
-    lens: ctx.lens,
-    layouts: Object.fromEntries(frames.map(([device, it]) => [device, it.layout])),
-    flights: airOf(ctx, shown, shot, layout).flights,
+    truth: new Truth(shown.view, ctx.lens),
+    i18n: ctx.i18n,
+    layouts: {laptop: frameOf(ctx, shown, ...sizes.laptop).layout, phone: layout},
+    flights: air.flights.map(it => withEnding(it, ctx, shown)),
+    texts: told.phase === 'rests' ? textsOf([...pictureShapes(shot, layout), ...airShapes(air)]) : [],
     markup: drawn && markupOf(frameShapes(ctx, shown, ...sizes[drawn])),
   };
 }
@@ -42,7 +62,7 @@ export function frameNow(ctx, {sizes, drawn}, told) {
 /** A film as films.py reads it. @param {Frame[]} frames */
 export const developed = frames => ({
   frames: frames.map(({sentence, place, phase, markup = ''}) => ({sentence, place, phase, markup})),
-  faults: [],
+  faults: faultsOf(frames),
 });
 
 function phaseOf({state, beat}) {
@@ -59,8 +79,8 @@ export class Camera {
     this.story = this.moment = '';
   }
 
-  /** Call this after each picture. */
-  look() {
+  /** Call this after each picture. @param {string[]} untrue the claims that have failed in it */
+  look(untrue) {
     const {playhead, narrator, lens} = this.ctx;
     const {player, roomPlayer} = playhead;
     const narration = narrator.narrationOf(lens.service);
@@ -69,10 +89,10 @@ export class Camera {
     const story = JSON.stringify([lens.service, origin?.since, origin?.actions[0]]);
     const [sentence, phase] = [this.caption.words.textContent, phaseOf(player)];
     const moment = JSON.stringify([story, player.index, sentence, phase]);
-    if (moment === this.moment) return;
+    if (moment === this.moment && !untrue.length) return;
     if (story !== this.story) this.films.push([]);
     Object.assign(this, {story, moment});
-    const frame = frameNow(this.ctx, this.options, {sentence, phase, narration, place: String(player.index + 1)});
+    const frame = frameNow(this.ctx, this.options, {sentence, phase, untrue, place: String(player.index + 1)});
     if (frame) this.films.at(-1).push(frame);
   }
 

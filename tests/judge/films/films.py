@@ -11,15 +11,18 @@ from random import Random
 from typing import Any
 
 from app.learn.lessons.compiled import lesson_as_json, recording
-from app.learn.lessons.lesson import HOME, read_lesson
+from app.learn.lessons.lesson import read_lesson
 from app.learn.lessons.runner import run_lesson
+from app.learn.lessons.shelf import Shelf
+from app.learn.web.lesson_pages import WITH_SHELVES
 from app.rooms.room import Room
+from app.rooms.sizes import USUAL, Size, quiet_config
+from app.rooms.start_over import OPENING_US
+from app.settings import Settings
 from app.sim.errors import Refused
 from app.sim.show_me import Claim
 from tests.rooms.people import make_room
 from tests.visitors.claims import play_to_the_end, visitor_of
-from tests.visitors.inviting import SETTLED
-from tests.visitors.rooms import live_config
 from tests.visitors.visitors import Browser, Visitor
 from tests.visitors.walk import PATIENCE_SECONDS, possible, press_any
 
@@ -92,8 +95,8 @@ def film_claim(browser: Browser, claim: Claim, lang: str = "en", device: str = "
 
 def film_lesson(browser: Browser, name: str, lang: str = "en", device: str = "") -> list[Film]:
     """Return a film for each protocol that the lesson shows as a ring or lined up."""
-    lesson = read_lesson(HOME / name)
-    if lesson.about.shop is not None:
+    lesson = read_lesson(Shelf().folders()[name][0])
+    if lesson.about.shop is not None or not set(lesson.config.services) & set(WITH_SHELVES):
         return []
     run = run_lesson(lesson)
     given = {"lesson": lesson_as_json(run), "run": json.loads(recording(run)), "lang": lang}
@@ -101,12 +104,10 @@ def film_lesson(browser: Browser, name: str, lang: str = "en", device: str = "")
     return _read(name, films, LESSON_SIZES.get(device))
 
 
-def settled_room(servers: int = 5, seed: int | None = None, later_ms: int = 0) -> Room:
-    """A room like the live one, once its protocols have leaders."""
-    changes = {"nodes": servers} | ({} if seed is None else {"seed": seed})
-    config = live_config()
-    room = make_room(config.model_validate(config.model_dump(exclude_unset=True) | changes))
-    room.tree.current.timeline.advance(SETTLED + 1000 * later_ms)
+def settled_room(servers: Size = USUAL, seed: int | None = None, later_ms: int = 0) -> Room:
+    """A room like the live one, once its protocols have leaders and its first writes are done."""
+    room = make_room(quiet_config(servers).model_copy(update={"seed": Settings().live_seed if seed is None else seed}))
+    room.tree.current.timeline.advance(OPENING_US + 1000 * later_ms)
     return room
 
 

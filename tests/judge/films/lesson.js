@@ -7,13 +7,14 @@ import {restMs} from '../../../static/js/figure/story/machine.js';
 import {movementMs} from '../../../static/js/figure/story/motion.js';
 import {asTaught} from '../../../static/js/figure/taught.js';
 import {unconcluded} from '../../../static/js/figure/unconcluded.js';
-import {Navigation} from '../../../static/js/learn/lesson/navigation.js';
 import {piece} from '../page.js';
 import {Clock, makeContext} from '../theatre.js';
 import {developed, frameNow} from './camera.js';
 
 // No lesson has been taken before, so every question is asked.
 Object.defineProperty(globalThis, 'localStorage', {value: {getItem: () => null, setItem() {}}, configurable: true});
+
+const {Navigation} = await import('../../../static/js/learn/lesson/navigation.js');
 
 /** As learn/lesson/main.js, without the page's parts. */
 async function openLesson(lesson, run, lang) {
@@ -59,12 +60,12 @@ export async function filmLesson({lesson, run, lang, options}) {
     if (step.picture || run.picture) continue;
     for (const phase of screensOf(navigation, index)) {
       ctx.playhead.shown = ctx.playhead.resolve();
-      const told = {sentence: plainText(navigation.words[lang]), phase, place: step.id};
+      const told = {sentence: plainText(navigation.words[lang]), phase, place: step.id, step: step.id};
       for (const service of step.show) {
         const stage = Object.create(ctx, {lens: {value: ctx.lenses.onStage(ctx.lenses.of(service))}});
         frames.push(frameNow(stage, options, told));
       }
     }
   }
-  return [...Map.groupBy(frames.filter(Boolean), ({lens}) => lens.service).values()].map(developed);
+  return [...Map.groupBy(frames.filter(Boolean), ({truth}) => truth.lens.service).values()].map(developed);
 }

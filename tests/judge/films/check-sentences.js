@@ -1,0 +1,48 @@
+/** Checks a sentence against the picture at which it rests. */
+
+import {clientName} from '../../../static/js/core/words.js';
+import {bandIn} from './check-marks.js';
+
+/** @import {Frame} from './camera.js' */
+
+const escaped = text => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
+const has = (text, word) => new RegExp(`(?<![\\w=]|\\d\\.)${escaped(word)}(?![\\w=]|\\.\\d)`).test(text);
+
+/** Servers and values count as drawn at a laptop's size and at a phone's. @param {Frame} frame @param {Frame[]} earlier */
+export function* names(frame, earlier) {
+  const {sentence, shot, truth, texts, i18n, phase} = frame;
+  if (phase !== 'rests') return;
+  const isDrawn = (id, among) => among.some(it => it.id === id);
+  for (const id of truth.servers) if (has(sentence, id) && !isDrawn(id, shot.servers)) yield `${id} is not drawn`;
+  for (const id of truth.clients.filter(it => truth.lens.client in truth.view.nodes[it].services)) {
+    const name = clientName(id, i18n);
+    if (!has(sentence, name)) continue;
+    if (!isDrawn(id, shot.clients)) yield `${name} is not drawn`;
+    else if (!texts.some(text => has(text, name))) yield `${name}'s face has no name`;
+  }
+  const values = new Set([frame, ...earlier].flatMap(it => it.truth.values));
+  for (const value of values) if (has(sentence, value) && !texts.some(text => has(text, value))) yield `${value} is not drawn`;
+}
+
+/** What an English sentence can say of the present, by its words. Authors' sentences have no other claims.
+ * @type {[RegExp, (frame: Frame, ...names: string[]) => boolean][]} */
+const STATEMENTS = [
+  [/\b(n\d+) votes for (itself|n\d+)/g, ({truth}, id, whom) => voteOf(truth.state(id)) === (whom === 'itself' ? id : whom)],
+  [/\b(n\d+) (?:leads|is the (?:new )?leader)\b/g, ({truth}, id) => !truth.hasLogs || truth.isElected(id)],
+  [/\b(n\d+) (?:crashes|is down)\b/g, ({truth}, id) => truth.isDown(id)],
+  [/\b(n\d+) (?:restarts|returns|is back)\b/g, ({truth}, id) => !truth.isDown(id)],
+  [/\bno candidate gets a majority/gi, frame => bandIn(frame)?.kind !== 'votes'],
+];
+const voteOf = ({votedFor, vote}) => votedFor ?? vote?.leader;
+
+/** A condition, a question, or a sequence of which the picture shows only the end. */
+const NOT_PRESENT = /\?|\b(if|unless|suppose|whether|once|when|until|before|then|would|could)\b|crash.*\b(restart|return|back)|\b(leads|leader|restarts|returns|back)\b.*crash/i;
+
+/** @param {Frame} frame */
+export function* sentence(frame) {
+  yield* frame.untrue;
+  const words = frame.sentence.replaceAll('\u00a0', ' ').replaceAll('\u2060', '');
+  if (frame.phase !== 'rests' || NOT_PRESENT.test(words)) return;
+  for (const [pattern, holds] of STATEMENTS)
+    for (const [said, ...ids] of words.matchAll(pattern)) if (!holds(frame, ...ids)) yield `“${said}” is not true of the picture`;
+}
