@@ -231,11 +231,12 @@ class Ahead(msgspec.Struct, tag="ahead", forbid_unknown_fields=True):
     commands: Commands = ()
 
 
-class Slots(msgspec.Struct, forbid_unknown_fields=True):
+class Slots(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=True):
     label: Name
     node: Name
     need: Annotated[int, msgspec.Meta(ge=0, le=1_000)]
     names: tuple[tuple[Name, Count], ...]
+    entry: dict[str, Any] | None = None
 
 
 class Band(msgspec.Struct, forbid_unknown_fields=True):

@@ -310,6 +310,8 @@
  * @property {((moment: Moment, followed: Operation|null) => Board)|null} board what each machine holds; null for the ring alone
  * @property {(moment: Moment, plot: Plot) => Shelves} [shelves] what each server holds, for the picture of figure/ring
  * @property {boolean} [hasLogShelves] whether a shelf shows only the end of a log, so that lining up shows more
+ * @property {(scene: import('./lenses/shared/scene.js').Scene, band: import('./figure/story/types.js').Band) => string[]} [supporters]
+ *   the members of a majority of whom its fact is still true
  * @property {(message: Message, shelves: Shelves, moment: Moment) => Cargo|null} [cargo] what a message carries from shelf to shelf
  * @property {(experiment: import('./figure/story/experiment.js').Experiment, shipped: import('./figure/story/library.js').Handed<'prediction'>) => import('./lenses/shared/predictions/cluster.js').Prediction|null} [prediction] what can be asked before a story goes on
  * @property {boolean} [isUnconcluded] beside an open question, where the stage draws no conclusions

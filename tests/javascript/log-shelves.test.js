@@ -38,29 +38,12 @@ test('a follower shows its term only while a running leader has another', () => 
 
 test('a leader has the crown, a candidate its votes, and a follower that has lost has neither', () => {
   const states = ['leader', 'candidate', 'follower'].map(role => server(role, 2, [], 0, {votes: ['n1', 'n2']}));
-  const marks = plot => eachShelf(shelves(states, {}, plot), it => [it.hasCrown, it.votes]);
-  assert.deepEqual(marks(), [
+  const marks = eachShelf(shelves(states), it => [it.hasCrown, it.votes]);
+  assert.deepEqual(marks, [
     [true, undefined],
     [false, 2],
     [false, undefined],
   ]);
-  const slots = {
-    label: 'beat.slots.copies',
-    node: 'n1',
-    names: [
-      ['n1', 0],
-      ['n2', 100],
-      ['n3', 101],
-    ],
-  };
-  for (const [narration, votes] of [
-    [{slots}, 2],
-    [{slots: {...slots, node: 'n2'}}, undefined],
-    [{slots: {...slots, label: 'beat.slots.majority'}}, undefined],
-    [{band: {node: 'n1', members: ['n1', 'n2', 'n3']}}, 3],
-    [{band: {node: 'n2', members: ['n1', 'n2', 'n3']}}, undefined],
-  ])
-    assert.equal(marks(told(narration))[0][1], votes, JSON.stringify(narration));
 });
 
 test('an entry is filled up to its server’s commit index, and has its term where a neighbour’s differs', () => {

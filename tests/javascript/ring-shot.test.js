@@ -7,7 +7,6 @@ import './document.js';
 import {castOf} from '../../static/js/figure/ring/cast.js';
 import {shotOf} from '../../static/js/figure/ring/shot.js';
 import {clientsOf} from '../../static/js/figure/ring/shot-clients.js';
-import {majorityOf} from '../../static/js/figure/ring/shot-majority.js';
 import {cellInWords, serverOf, timeLeft} from '../../static/js/figure/ring/shot-servers.js';
 import {shotInWords} from '../../static/js/figure/ring/shot-words.js';
 import {unwalledCuts} from '../../static/js/figure/ring/walls.js';
@@ -66,7 +65,7 @@ test('a screen reader hears a server’s player and flag, and its term only once
 });
 
 test('a server has restarted only if it had crashed after the run began', () => {
-  const line = n1 => textOf(serverOf(sceneOf({}, since({nodes: {n1}})), 'n1', SHELF).shelf.role);
+  const line = n2 => textOf(serverOf(sceneOf({}, since({nodes: {n2}})), 'n2', SHELF).shelf.role);
   assert.deepEqual(
     [
       {status: 'crashed', since: 1},
@@ -184,36 +183,6 @@ test('two clients are drawn: the sentence’s, then the story’s, then those th
   assert.equal(drawn(all), 'c1,c3');
   assert.equal(drawn(all, {subject: ['n1', 'c2']}), 'c2,c3');
   assert.equal(drawn(all, {told: ['c3', 'c2', 'c1'].map(client => ({narration: {client, subject: []}}))}), 'c1,c2');
-});
-
-test('a band surrounds a majority that has answered, and an election’s outlasts that of an entry', () => {
-  const counted = (label, at = 100) => ({
-    slots: {
-      label: `beat.slots.${label}`,
-      node: 'n1',
-      need: 2,
-      names: [
-        ['n1', 0],
-        ['n2', at],
-      ],
-    },
-  });
-  const band = (narrations, more) => majorityOf(sceneOf(more, {told: narrations.map(narration => ({narration}))}));
-  assert.deepEqual(band([counted('votes')]), {members: ['n1', 'n2'], count: 'side(2 3)', words: 'band.votes(n1)'});
-  for (const [narrations, more, words] of [
-    [[counted('votes', 101)], {}, undefined],
-    [[counted('yes')], {}, undefined],
-    [[counted('votes')], {down: ['n1']}, undefined],
-    [[counted('copies'), {}], {down: ['n1']}, 'band.copies(n1)'],
-    [[counted('votes'), counted('copies')], {}, 'band.copies(n1)'],
-    [[counted('votes'), counted('copies'), {}], {}, 'band.votes(n1)'],
-    [[counted('votes'), {event: 1}], {}, undefined],
-    [[counted('majority')], {}, 'band.majority(n1)'],
-    [[counted('majority'), {}], {}, undefined],
-    [[], {sides: 'n1|n2 n3'}, 'band.side()'],
-    [[], {sides: 'n1|n2 n3', down: ['n3']}, undefined],
-  ])
-    assert.equal(band(narrations, more)?.words, words, JSON.stringify([narrations, more]));
 });
 
 test('an open question hides every conclusion', () => {

@@ -3,7 +3,6 @@
 import './document.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {bandOf} from '../../static/js/figure/ring/counted.js';
 import {baseLens} from '../../static/js/lenses/base.js';
 import {Moment} from '../../static/js/lenses/shared/boards/moment.js';
 import raft from '../../static/js/lenses/raft.js';
@@ -73,9 +72,4 @@ test('a retry is another entry, with another name', () => {
     [[OLD, NO_OP], 2],
   ]);
   assert.deepEqual(looks(stakeIn(retried, open)), ['n2 x=8\u00a0(2) stored']);
-});
-
-test('only full slots of a decision give a band', () => {
-  assert.equal(bandOf({label: 'beat.slots.votes', node: 'n2', need: 3, names: ['n2', 'n3']}), null);
-  assert.equal(bandOf({label: 'beat.slots.majority', node: '', need: 2, names: ['n2', 'n3']}), null);
 });

@@ -5,6 +5,7 @@ import {board, operations} from './multi-paxos/board.js';
 import {cargo, shelves} from './multi-paxos/shelf.js';
 import {situation} from './multi-paxos/situations.js';
 import {slotStake} from './multi-paxos/stake.js';
+import {supporters} from './multi-paxos/supporters.js';
 import {commandWords} from './shared/boards/logs.js';
 import {interruptAccept} from './shared/interruptions.js';
 import {majorityLimits} from './shared/leaders/situations.js';
@@ -30,6 +31,7 @@ export default base => ({
   shelves,
   hasLogShelves: true,
   cargo,
+  supporters,
   stake: slotStake,
   operations,
   limits: majorityLimits,

@@ -4,6 +4,7 @@ import {cut, duringFaults, invitation, invitations, requestInvitation} from './i
 import {board, operations} from './paxos/board.js';
 import {cargo, shelves} from './paxos/shelf.js';
 import {limits, situation} from './paxos/situations.js';
+import {supporters} from './paxos/supporters.js';
 import {VALUES} from './paxos/tones.js';
 import {compare, decreeOf} from './shared/ballot-order.js';
 import {crashReachingOne} from './shared/interruptions.js';
@@ -24,6 +25,7 @@ export default base => ({
   board,
   shelves,
   cargo,
+  supporters,
   operations,
   decides: true,
   voters: states => base.described.options?.acceptors?.length || states.length,

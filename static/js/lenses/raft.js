@@ -5,6 +5,7 @@ import {RAFT_LOG} from './raft/log.js';
 import {cargo, shelves} from './raft/shelf.js';
 import {interruptAppend} from './shared/interruptions.js';
 import {limits, situation, compacted} from './raft/situations.js';
+import {supporters} from './raft/supporters.js';
 import {logStake} from './shared/leaders/stake.js';
 import {candidateHue, commandText} from './values.js';
 
@@ -36,6 +37,7 @@ export default base => ({
   shelves,
   hasLogShelves: true,
   cargo,
+  supporters,
   stake: (moment, leads) => logStake(RAFT_LOG, moment, leads),
   operations,
   limits,

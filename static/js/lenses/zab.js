@@ -9,6 +9,7 @@ import {candidateHue, commandText, mapValues} from './values.js';
 import {board, operations} from './zab/board.js';
 import {cargo, shelves} from './zab/shelf.js';
 import {limits, situation} from './zab/situations.js';
+import {supporters} from './zab/supporters.js';
 
 /** @typedef {import('../types.js').Message} Message */
 /** @typedef {Record<string, any>} State */
@@ -26,6 +27,7 @@ export default base => ({
   shelves,
   hasLogShelves: true,
   cargo,
+  supporters,
   stake: (moment, leads) => logStake(ZAB_LOG, moment, leads, ({zxid}) => ({place: zxid})),
   operations,
   limits,

@@ -21,10 +21,11 @@
  */
 
 /** Slots that fill to a quorum. A name counts from its time on. `label` is a key of the catalogues, filled with `node`.
- * @typedef {{label: string, node: string, need: number, names: [name: string, time: number][]}} Slots */
+ * If they count the copies of a log entry, `entry` has its `place`, `era` and `op`.
+ * @typedef {{label: string, node: string, need: number, names: [name: string, time: number][], entry?: Fields}} Slots */
 
 /** The majority that has decided. `label` is a key of the catalogues, filled with `node`.
- * @typedef {{label: string, node: string, members: string[]}} Band */
+ * @typedef {{label: string, node: string, members: string[], entry?: Fields}} Band */
 
 /** Cells of the board, each by its row and the key of its column. @typedef {[node: string, column: string][]} Cells */
 

@@ -13,6 +13,8 @@ import {ballotElection} from './election.js';
 /** @type {Replication} */
 const MULTI_PAXOS = {
   takes: 'assign-slot',
+  placeOf: ({slot}) => slot,
+  label: 'acceptances',
   isCopy: ({type, fields}, {slot}) => type === 'Accept' && fields.slot === slot,
   isConfirmation: ({type, fields}, {slot}) => type === 'Accepted' && fields.slot === slot,
   counts: ['acceptance-counted', 'acceptor'],

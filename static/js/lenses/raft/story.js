@@ -17,6 +17,7 @@ import {votersOf} from './situations.js';
 /** @type {Replication} */
 const RAFT = {
   takes: 'accept-command',
+  placeOf: ({index}) => index,
   isCopy: ({fields}, {op}) => fields.entries?.some((/** @type {Fields} */ e) => isSameRequest(e.command, op)),
   isConfirmation: ({fields}, {index}) => fields.success && fields.matchIndex >= index,
   counts: ['append-confirmed', 'peer'],

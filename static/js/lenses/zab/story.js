@@ -16,6 +16,7 @@ import {votersOf} from './situations.js';
 /** @type {import('../shared/leaders/replication.js').Replication} */
 export const BROADCAST = {
   takes: 'propose',
+  placeOf: ({zxid}) => Number(zxid),
   isCopy: ({type, fields}, {zxid}) => type === 'Proposal' && fields.txn.zxid === Number(zxid),
   isConfirmation: ({type, fields}, {zxid}) => type === 'Ack' && fields.zxid === Number(zxid),
   counts: ['acknowledged', 'follower'],

@@ -12,6 +12,8 @@ import {answerTo, asking, cue, flying, helpersIn, isSameRequest, requestIn, slot
  * How a protocol replicates one entry. An `entry` is the data of the rule with which the leader takes it.
  * @typedef {object} Replication
  * @property {string} takes that rule
+ * @property {(entry: Fields) => number} placeOf its index, slot or zxid
+ * @property {string} [label] of the majority that has it. The default is `copies`
  * @property {(m: Sent, entry: Fields) => boolean} isCopy
  * @property {(m: Sent, entry: Fields) => boolean} isConfirmation
  * @property {[rule: string, field: string]} counts the rule that counts a confirmation, and where it names its sender
@@ -83,7 +85,10 @@ export function replication(run, kind, taken, op, voters, key = kind.copies ?? '
   const own = (/** @type {string} */ rule) => run.by(leader, rule, time).filter(({data}) => kind.covers(data, entry));
   const [commit] = own(kind.commits);
   const [counts, field] = kind.counts;
-  const slots = slotsOf('copies', leader, majority(voters), own(counts), field, [leader]);
+  const slots = {
+    ...slotsOf(kind.label ?? 'copies', leader, majority(voters), own(counts), field, [leader]),
+    entry: {place: kind.placeOf(entry), era: run.lens.era(run.sceneAt(time).state(leader)), op: entry.op},
+  };
   const copies = run.wave(taken, m => kind.isCopy(m, entry));
   const until = commit?.time ?? run.end;
   const confirmations = run.sent.filter(

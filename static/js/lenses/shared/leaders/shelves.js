@@ -10,10 +10,6 @@ import {linedPositions, shelfPositions} from './positions.js';
 /** @import {Cargo, Cell, Phrase, Plot, Shelf, Shelves} from '../shelf-types.js' */
 /** @import {Entry, LogKind} from './holdings.js' */
 
-/** Matches the labels of the tallies (`slots`) that count towards a decision, such as votes. Other tallies only show
- * which servers are still reachable. */
-const DECIDING = /\.(votes|promises|copies|synced)$/;
-
 /** For a story's last view, caches the log position of the entry that the story follows.
  * @type {WeakMap<View, number>} */
 const endingStakes = new WeakMap();
@@ -128,28 +124,19 @@ export class LogShelves {
     return position ? position + now.shiftFrom(ending) : 0;
   }
 
-  /** Returns the parts of a server's shelf other than its cells: its role, its crown and its count of votes.
+  /** Returns the parts of a server's shelf other than its cells: its role, its crown and a candidate's votes.
    * @param {string} id @returns {Omit<Shelf, 'cells'>} */
   standing(id) {
     const {moment, kind} = this;
     const s = moment.state(id);
     // A server has no state before the run's first event.
     if (!this.now.alive.includes(id) || !Object.keys(s).length) return {role: []};
-    const votes = kind.reign(s) ? this.counted(id) : (kind.votes?.(s) ?? 0);
+    const votes = kind.reign(s) ? 0 : (kind.votes?.(s) ?? 0);
     return {
       role: kind.role(moment, id, moment.i18n),
       hasCrown: moment.lens.standing(s) === 'leads',
       ...(votes > 0 && {votes}),
     };
-  }
-
-  /** Returns the number of supporters to draw around a leader's disc. It is the story's latest count for that leader,
-   * such as its votes or the copies of an entry, so that it agrees with the majority that the picture highlights.
-   * @param {string} id */
-  counted(id) {
-    const {slots, band} = this.told.findLast(it => it.band || (it.slots && DECIDING.test(it.slots.label))) ?? {};
-    if (band) return band.node === id ? band.members.length : 0;
-    return slots?.node === id ? slots.names.filter(([, time]) => time <= this.moment.time).length : 0;
   }
 
   /** Returns a server's cells at these positions. If its log ends before them, a note under the middle cell says where it
