@@ -72,7 +72,7 @@
  * @property {number} at
  * @property {number} copyOf
  * @property {boolean} [isRoutine] set by the stage, for a pill: it is a heartbeat, or says yes to one
- * @property {string[]} [rules] set by the stage, for the pill of a refusal: the rules by which its sender has decided
+ * @property {Event['why']} [rules] set by the stage, for the pill of a refusal: the rules by which its sender has decided
  */
 
 /**
