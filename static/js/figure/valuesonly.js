@@ -3,6 +3,7 @@
 import {Moment} from '../lenses/shared/boards/moment.js';
 import {situationsOf} from '../lenses/shared/scene.js';
 import {CALM, atRest, tell} from '../lenses/situations/telling.js';
+import {diskCell} from './disk-cell.js';
 
 /** @typedef {import('../types.js').Lens} Lens */
 /** @typedef {import('../lenses/shared/boards/types.js').Board} Board */
@@ -74,9 +75,9 @@ function plainSituations(lens, scene) {
 }
 
 /** Returns a single cell that shows the server's value instead of its log. A server outside the cluster's configuration gets no
- * cell. @param {Moment} moment @param {string} id
+ * cell. @param {Moment} moment @param {Moment} whole the same with the protocol's whole lens @param {string} id
  * @returns {Shelf} */
-function valueShelf(moment, id) {
+function valueShelf(moment, whole, id) {
   const {lens, i18n, members} = moment;
   const state = moment.state(id);
   if (
@@ -86,7 +87,8 @@ function valueShelf(moment, id) {
     )
   )
     return {cells: [], role: []};
-  const text = moment.view.nodes[id].status === 'crashed' ? '' : lens.centre(state, i18n);
+  if (moment.view.nodes[id].status === 'crashed') return {cells: [diskCell(whole, id)], role: []};
+  const text = lens.centre(state, i18n);
   const hasCrown = moment.up.includes(id) && lens.standing(state) === 'leads';
   return {
     cells: [{key: 'value', text, look: text ? 'outline' : 'empty', tone: 'blue'}],
@@ -95,17 +97,12 @@ function valueShelf(moment, id) {
   };
 }
 
-/** Returns a node's cells with only its state, without the labels that explain how it got there. A crashed node's cells are
- * emptied and only the bold part of its role is kept, because the lesson has not explained disks yet.
+/** Returns a node's cells with only its state, without the labels that explain how it got there. A crashed node's cells show
+ * its disk. Only the bold part of its role is kept, because the rest was in its memory.
  * @param {Shelf} shelf @param {boolean} isCrashed @returns {Shelf} */
 function stateShelf(shelf, isCrashed) {
-  if (isCrashed)
-    return {
-      cells: shelf.cells.map(({key}) => ({key, text: '', look: 'empty'})),
-      role: shelf.role.filter(({tone}) => tone),
-    };
   return {
-    ...shelf,
+    ...(isCrashed ? {role: shelf.role.filter(({tone}) => tone)} : shelf),
     cells: shelf.cells.map(({key, text, look, tone, icon}) => ({
       key,
       text,
@@ -119,11 +116,12 @@ function stateShelf(shelf, isCrashed) {
 /** @param {Lens} lens the whole one @param {Moment} moment @param {Plot} plot @returns {Shelves} */
 function plainShelves(lens, moment, plot) {
   const {view, time, i18n, trace, members} = moment;
-  const whole = lens.hasLogShelves ? undefined : lens.shelves?.(new Moment(view, lens, time, i18n, trace), plot);
+  const explained = new Moment(view, lens, time, i18n, trace);
+  const whole = lens.hasLogShelves ? undefined : lens.shelves?.(explained, plot);
   const shelfOf = (/** @type {string} */ id) =>
     whole
       ? stateShelf(whole.servers[id] ?? {cells: [], role: []}, view.nodes[id].status === 'crashed')
-      : valueShelf(moment, id);
+      : valueShelf(moment, explained, id);
   return {servers: Object.fromEntries(members.map(id => [id, shelfOf(id)])), hasLabels: false, waits: whole?.waits};
 }
 

@@ -2,6 +2,7 @@
  * lesson has not explained yet, and adds facts that the sentence refers to, such as a server's term. */
 
 import {strengthOf} from '../board/headed.js';
+import {diskCell} from '../disk-cell.js';
 import {slowLinks} from '../stage/facts.js';
 
 /** @import {Moment} from '../../lenses/shared/boards/moment.js' */
@@ -34,7 +35,12 @@ export function shelvesFor(beat, followed, plot) {
  * @param {Cell} cell @param {string} id @param {AuthoredBeat} beat @param {Moment} moment @returns {Cell} */
 function markedCell(cell, id, {parts, isAsked, hidden}, moment) {
   // Show “?” in a crashed server's cells, because the question may ask what that server has kept.
-  if (isAsked && hidden.includes('board') && cell.label && moment.view.nodes[id].status === 'crashed')
+  if (
+    isAsked &&
+    hidden.includes('board') &&
+    (cell.label || cell.key === 'value') &&
+    moment.view.nodes[id].status === 'crashed'
+  )
     return {key: cell.key, label: cell.label, share: cell.share, text: '?', look: 'bare'};
   const isNamed = parts.includes(`${id} at ${cell.key}`);
   if (cell.look === 'empty' && !isNamed) return {...cell, decides: false};
@@ -71,17 +77,17 @@ function voteCells(moment, id) {
 
 /** @param {Moment} moment @param {string} id @returns {Cell} */
 function valueCell(moment, id) {
+  if (moment.view.nodes[id].status === 'crashed') return diskCell(moment, id);
   const text = stateValue(moment, id);
   return {key: 'value', text, look: text ? 'pale' : 'empty'};
 }
 
-/** Returns the value in a server's state machine as text, or '' if the server has crashed or is looking for a leader.
+/** Returns the value in a server's state machine as text, or '' if the server is looking for a leader.
  * @param {Moment} moment @param {string} id */
 function stateValue(moment, id) {
-  const {lens, i18n, view} = moment;
+  const {lens, i18n} = moment;
   const state = moment.state(id);
-  const hasNone = view.nodes[id].status === 'crashed' || lens.standing(state) === 'looks';
-  return hasNone ? '' : lens.centre(state, i18n, moment.at(id));
+  return lens.standing(state) === 'looks' ? '' : lens.centre(state, i18n, moment.at(id));
 }
 
 /** Returns the line of text beside a server: its role, followed by the facts that the step asks for and that the cells do
