@@ -3,6 +3,7 @@
 /** @import {ScriptStep} from '../core/wire.js' */
 /** @import {View} from '../types.js' */
 /** @import {Direction, Objects} from './stage/direction.js' */
+/** @import {Cells} from './story/types.js' */
 
 const MEASURES = ['times', 'delays', 'votes', 'losses', 'connections', 'timers', 'machines'];
 
@@ -41,6 +42,14 @@ function kindOf(name, {nodes}) {
 
 /** The number of the log's column that a name means or lies in, or NaN. @param {string} name */
 export const columnOf = name => Number(/^(?:column|\S+ at) (\d+)$/.exec(name)?.[1]);
+
+/** Returns the cells that some names mean, as pairs of server and column. `n2 at 5` is one cell, and `column 5` is one on each of
+ * `servers`. @param {string[]} names @param {string[]} servers @returns {Cells} */
+export const cellsOf = (names, servers) =>
+  names.flatMap(name => {
+    const [, node, key] = /^(?:column|(\S+) at) (.+)$/.exec(name) ?? [];
+    return key ? (node ? [node] : servers).map(id => /** @type {Cells[0]} */ ([id, key])) : [];
+  });
 
 /** Guesses what to highlight for a scenario's sentence that has no `point` list: every capitalised word, because it may be a
  * message type, and all facts about the servers that the sentence names.

@@ -6,6 +6,7 @@ import {cargo, shelves} from './multi-paxos/shelf.js';
 import {situation} from './multi-paxos/situations.js';
 import {slotStake} from './multi-paxos/stake.js';
 import {supporters} from './multi-paxos/supporters.js';
+import {isOutbid} from './shared/ballot-order.js';
 import {commandWords} from './shared/boards/logs.js';
 import {interruptAccept} from './shared/interruptions.js';
 import {majorityLimits} from './shared/leaders/situations.js';
@@ -85,6 +86,8 @@ export default base => ({
   pill(m, i18n) {
     const {type, fields} = m;
     if (type.startsWith('Client')) return base.pill(m, i18n);
+    if (type === 'Nack' && isOutbid(fields.ballot, fields.promised))
+      return i18n.t('pill.multi-paxos.Nack.lower', fields);
     const carried = carriedBy(fields);
     const [[slot, value] = [fields.slot ?? fields.chosen, fields.value]] = carried;
     const amount = type === 'Promise' || type === 'Learn' ? `.${['nothing', 'one'][carried.length] ?? 'many'}` : '';

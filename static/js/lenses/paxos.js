@@ -6,7 +6,7 @@ import {cargo, shelves} from './paxos/shelf.js';
 import {limits, situation} from './paxos/situations.js';
 import {supporters} from './paxos/supporters.js';
 import {VALUES} from './paxos/tones.js';
-import {compare, decreeOf} from './shared/ballot-order.js';
+import {compare, decreeOf, isOutbid} from './shared/ballot-order.js';
 import {crashReachingOne} from './shared/interruptions.js';
 import {COLOUR_WORDS, eraNumber, namedHue, shortText, valueHue, valueInk} from './values.js';
 
@@ -79,6 +79,10 @@ export default base => ({
     return {...base.message(m), ...LOOKS[m.type], ...(value ? {color: valueHue(value)} : {})};
   },
   messageKey: m => (m.type === 'Promise' ? `Promise.${m.fields.accepted ? 'reports' : 'nothing'}` : base.messageKey(m)),
+  pill(m, i18n) {
+    const isLower = m.type === 'Nack' && isOutbid(m.fields.ballot, m.fields.promised);
+    return isLower ? i18n.t('pill.paxos.Nack.lower', m.fields) : base.pill.call(this, m, i18n);
+  },
   messageParams: m => ({
     ...base.messageParams(m),
     highest: m.fields.accepted?.ballot,

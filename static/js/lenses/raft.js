@@ -1,6 +1,7 @@
 /** How Raft is drawn: all that the pages know of Raft's fields, messages and rules by name. */
 
 import {board, operations} from './raft/board.js';
+import {refusalWords} from './raft/causes.js';
 import {RAFT_LOG} from './raft/log.js';
 import {cargo, shelves} from './raft/shelf.js';
 import {interruptAppend} from './shared/interruptions.js';
@@ -118,8 +119,8 @@ export default base => ({
     if (entries.length === 1) return i18n.t(`pill.raft.store.${entryKind(newest)}`, params);
     if (entryKind(newest) === 'command') return i18n.t('pill.raft.store.several', params);
     if (m.type === 'AppendEntriesReply' && m.isRoutine) return i18n.t('pill.raft.AppendEntriesReply.heartbeat');
-    const reason = m.type === 'RequestVoteReply' && m.rules?.find(rule => i18n.has(`pill.raft.${rule}`));
-    if (reason) return i18n.t(`pill.raft.${reason}`);
+    const reason = refusalWords(m, i18n);
+    if (reason) return reason;
     if (m.type === 'PreVoteReply') return i18n.t(`pill.raft.PreVoteReply.${m.fields.voteGranted ? 'yes' : 'no'}`);
     if (m.type === 'AppendEntriesReply' && !m.fields.success && !m.fields.conflictIndex)
       return i18n.t('pill.raft.Vote.no', {term}); // the leader's term is over

@@ -4,6 +4,7 @@
 import {Moment} from '../../lenses/shared/boards/moment.js';
 import {slotsOf} from '../../lenses/shipped/slots.js';
 import {Following} from '../board/following.js';
+import {cellsOf} from '../pointers.js';
 import {viewAfterAction} from '../ring/requests.js';
 import {isSpare} from '../ring/shot-servers.js';
 import {endpointsOf, namesOf} from '../stage/direction.js';
@@ -16,7 +17,7 @@ import {shelvesFor} from './shelves.js';
 /** @import {Timing} from '../ring/flights-chosen.js' */
 /** @import {Position, Scene} from '../ring/shot.js' */
 /** @import {Direction, Objects} from '../stage/direction.js' */
-/** @import {Cells, Narration} from '../story/types.js' */
+/** @import {Narration} from '../story/types.js' */
 
 /** Stores in `ctx` the direction, which says what the page's stages should highlight and hide. `ctx.beat` is set only if the
  * direction belongs to a sentence of a lesson's step or of a scenario.
@@ -117,7 +118,7 @@ export class AuthoredBeat {
   /** @param {Ctx} ctx @param {Followed} followed @returns {Position} */
   positionIn({store}, {moment, operation, board}) {
     const before = moment.start?.view ?? null;
-    const cells = this.cellsOf(moment.members);
+    const cells = cellsOf(this.parts, moment.members);
     const hidesCount = this.hidden.includes('phases') || this.hidden.includes('board');
     const counted = operation && !hidesCount ? slotsOf(moment, operation) : null;
     const slots = counted ? {...counted, names: counted.names.map(id => [id, 0])} : undefined;
@@ -131,15 +132,6 @@ export class AuthoredBeat {
       topics: this.topics,
       cells,
     };
-  }
-
-  /** Returns the cells that the sentence points at, as pairs of server and column. `n2 at 5` is one cell, and `column 5` is
-   * one on every server. @param {string[]} servers @returns {Cells} */
-  cellsOf(servers) {
-    return this.parts.flatMap(name => {
-      const [, node, key] = /^(?:column|(\S+) at) (.+)$/.exec(name) ?? [];
-      return key ? (node ? [node] : servers).map(id => /** @type {Cells[0]} */ ([id, key])) : [];
-    });
   }
 }
 

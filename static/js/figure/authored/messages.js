@@ -1,7 +1,7 @@
 /**
  * Chooses the messages that are drawn for a sentence of a lesson or a scenario. When the picture comes to rest, it shows
- * the messages that the sentence names, even if they have arrived. If the sentence names none, it shows those of the
- * servers in focus. Other messages are drawn only if they arrive before the picture rests.
+ * the messages that the sentence names, even if they have arrived. If the sentence names none, it shows the refusals
+ * that stand, or else the messages of the servers in focus. Other messages are drawn only if they arrive before the picture rests.
  */
 
 import {endedBy} from '../../core/events.js';
@@ -10,6 +10,7 @@ import {share} from '../../core/reduce.js';
 import {ends} from '../stage/direction.js';
 import {isResent, messageBeforeDrop} from '../stage/effects.js';
 import {isCopyOf} from '../stage/touchable.js';
+import {standingRefusals} from '../story/refusals.js';
 import {isRoutine} from '../story/waves.js';
 
 /** @import {Ctx, Event as TraceEvent, Message, Shown, View} from '../../types.js' */
@@ -34,9 +35,11 @@ export function tripsIn(beat, ctx, shown, {flow}) {
   const {playhead} = ctx;
   const restsAt =
     (playhead?.directed ? playhead.player?.restsAt : undefined) ?? (shown.playing ? Infinity : shown.time);
-  const all = withoutRepeats(candidatesOf(beat, ctx, shown), ctx);
-  const named = namedOf(beat, all);
-  const others = all.filter(trip => mayStay(trip, beat));
+  const refused = refusalsIn(beat, ctx, shown);
+  const all = withoutRepeats(candidatesOf(beat, ctx, shown, refused), ctx);
+  const pointed = namedOf(beat, all);
+  const named = pointed.length ? pointed : all.filter(({m}) => refused.includes(m.id));
+  const others = all.filter(trip => mayStay(trip, beat) && !isSpent(trip, beat, ctx, shown));
   const speaker = speakerOf(beat, named.length ? named : others);
   const isOfWave = (/** @type {Trip} */ {m}) =>
     m.type === speaker?.m.type && (m.src === speaker.m.src || m.dst === speaker.m.dst);
@@ -66,6 +69,24 @@ function mayStay({m, role, end}, {focus, subject, parts, measures, isAsked}) {
   return !focus.length || focus.includes(m.src) || focus.includes(m.dst);
 }
 
+/** Returns the ids of the step's refusals that still stand, if they concern the servers in focus. A lesson that shows only
+ * values has not explained them yet. @param {AuthoredBeat} beat @param {Ctx} ctx @param {Shown & {view: View}} shown */
+function refusalsIn({since, focus}, {lens, store}, {view, seq}) {
+  if (lens.isValuesOnly) return [];
+  const events = store.range(Math.max(store.oldest, since + 1, seq - MOST_EVENTS), seq);
+  const isInFocus = (/** @type {Message} */ {src, dst}) => !focus.length || focus.includes(src) || focus.includes(dst);
+  return standingRefusals(events, lens, view).flatMap(m => (isInFocus(m) ? [m.id] : []));
+}
+
+/** Whether a message is a yes between servers with logs that the sentence does not name. The shelves and the band show what it
+ * says, and its words would pass for the cause of what the sentence tells.
+ * @param {Trip} trip @param {AuthoredBeat} beat @param {Ctx} ctx @param {{view: View}} shown */
+function isSpent({m, end}, {subject, isAsked}, {lens}, {view}) {
+  if (!lens.hasLogShelves || end || m.held || isAsked || view.nodes[m.dst]?.client) return false;
+  const {reply, ok} = lens.message(m);
+  return reply && ok && !(subject.includes(m.src) && subject.includes(m.dst));
+}
+
 /** Whether a log entry drawn on this message would cover a server or its cells when the animation pauses at `restsAt`.
  * @param {Trip} trip @param {number} restsAt */
 const wouldCover = ({m, end}, restsAt) =>
@@ -74,14 +95,17 @@ const wouldCover = ({m, end}, restsAt) =>
 /** Returns the messages that might be drawn: those in flight, and those that have recently arrived or been lost during this
  * sentence. If the step asks to show `losses`, all messages lost during the step are included. Messages to a crashed server
  * are left out, unless the sentence is about that server.
- * @param {AuthoredBeat} beat @param {Ctx} ctx @param {Shown & {view: View}} shown @returns {Trip[]} */
-function candidatesOf(beat, ctx, {view, seq, time}) {
+ * @param {AuthoredBeat} beat @param {Ctx} ctx @param {Shown & {view: View}} shown
+ * @param {number[]} refused the ids of refusals that are included however long ago they have arrived @returns {Trip[]} */
+function candidatesOf(beat, ctx, {view, seq, time}, refused) {
   const {lens, store} = ctx;
   const keepsLosses = beat.measures.includes('losses');
   const isRecent = (/** @type {TraceEvent} */ e) => e.seq >= beat.from && e.time > time - AFTER_END_US;
+  const isWanted = (/** @type {TraceEvent} */ e) =>
+    e.kind === 'drop' ? keepsLosses || isRecent(e) : beat.types.length && endedBy(e) && isRecent(e);
   const ended = store
     .range(Math.max(store.oldest, beat.since + 1, seq - MOST_EVENTS), seq)
-    .filter(e => (e.kind === 'drop' ? keepsLosses || isRecent(e) : beat.types.length && endedBy(e) && isRecent(e)))
+    .filter(e => isWanted(e) || refused.includes(endedBy(e)))
     .map(end => ({m: messageBeforeDrop(end, store), end}));
   const isToBystander = (/** @type {Message} */ {dst}) =>
     view.nodes[dst]?.status === 'crashed' && !keepsLosses && !beat.subject.includes(dst);

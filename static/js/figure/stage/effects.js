@@ -104,12 +104,12 @@ export function requestOf(m, store) {
 /** A reply may wait for a disk, so the rule that decided it lies up to this many events before it. */
 const MOST_BEFORE_REPLY = 60;
 
-/** The rules by which the sender of a reply has judged the candidate that gets it, if the events are at hand.
- * @param {Message} m @param {import('../../types.js').Ctx['store']} store @returns {string[]} */
+/** The rules by which the sender of a reply has judged the candidate or leader that gets it, if the events are at hand.
+ * @param {Message} m @param {import('../../types.js').Ctx['store']} store @returns {TraceEvent['why']} */
 export function rulesBehind(m, store) {
   const events = store.range(Math.max(store.oldest, m.id - MOST_BEFORE_REPLY), m.id);
-  const judged = events.findLast(({node, why}) => node === m.src && why.some(([, data]) => data?.candidate === m.dst));
-  return judged?.why.map(([rule]) => rule) ?? [];
+  const isAboutReceiver = (/** @type {TraceEvent['why'][0]} */ [, data]) => (data?.candidate ?? data?.leader) === m.dst;
+  return events.findLast(({node, why}) => node === m.src && why.some(isAboutReceiver))?.why ?? [];
 }
 
 /** Whether a heartbeat's timer has sent it to a node that is down: that goes on for as long as the node is.

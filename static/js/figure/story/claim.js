@@ -1,10 +1,12 @@
 /** Builds the story for a claim of *Show me…*, a scripted demonstration. Each sentence of the script becomes one step (a beat),
  * which plays from the time of the previous sentence to its own time, and pauses there. Tallies, such as the votes of a
- * majority, are taken from the protocol's generated story. */
+ * majority, are taken from the protocol's generated story, and refusals from the run. */
 
 import {bodyOf, endedBy} from '../../core/events.js';
+import {cellsOf, columnOf} from '../pointers.js';
 import {endOf, movementMs, msUntil} from './motion.js';
 import {ownStory} from './own.js';
+import {standingRefusals} from './refusals.js';
 import {Run} from './run.js';
 import {beatsOf, flightsIn} from './timing.js';
 
@@ -12,7 +14,7 @@ import {beatsOf, flightsIn} from './timing.js';
 /** @import {History} from '../../core/history.js' */
 /** @import {Future} from './future.js' */
 /** @import {Plan} from './plan.js' */
-/** @import {Beat, Cells, Narration, Origin} from './types.js' */
+/** @import {Beat, Cue, Narration, Origin} from './types.js' */
 
 /** The longest wall time for the animation of one step. The step's sentence describes the state at its end, so the picture
  * should get there while the sentence is still being read. */
@@ -27,25 +29,29 @@ function hastened(beat) {
 }
 
 /** Returns the id of the last message delivered in `run` that has the type and link that a sentence points at. If none was
- * delivered, returns the id of the last such message that was lost, or 0.
+ * delivered, returns the id of the last such message that was lost, or else of one in flight. A sentence that points at no
+ * message gets the refusal that stands at its end. Without one, returns 0.
  * @param {string[]} pointers @param {Run} run @param {Run} whole */
 function messageIn(pointers, run, whole) {
   const [src, dst] = pointers.find(it => it.includes('->'))?.split(/\s*->\s*/) ?? [];
   const type = pointers.find(it => whole.sent.some(m => m.type === it));
+  const {view, flying} = run.sceneAt(run.end);
+  if (!type && !src) return standingRefusals(run.events, run.lens, view).at(-1)?.id ?? 0;
   const idsOf = (/** @type {string} */ kind) => run.events.filter(it => it.kind === kind).map(endedBy);
-  const named = whole.sent.filter(m => (type ? m.type === type : src) && (!src || (m.src === src && m.dst === dst)));
+  const named = whole.sent.filter(m => (!type || m.type === type) && (!src || (m.src === src && m.dst === dst)));
   const lastOf = (/** @type {string} */ kind) => named.findLast(({id}) => idsOf(kind).includes(id))?.id;
-  return lastOf('deliver') ?? lastOf('drop') ?? 0;
+  return lastOf('deliver') ?? lastOf('drop') ?? named.findLast(m => flying.some(({id}) => id === m.id))?.id ?? 0;
 }
 
-/** Returns the tally (`slots`, `band`) and the transaction that the protocol's generated story shows at the end of a run. A
- * tally that was already complete when the run began is left out.
- * @param {Run} run @param {import('./types.js').Cue[]} cues */
-function countedIn({began, end}, cues) {
+/** Returns the tally (`slots`, `band`) and the transaction that the protocol's generated story has come to at a time. The
+ * picture draws the tally for as long as its fact holds.
+ * @param {number} end @param {Cue[]} cues */
+function countedAt(end, cues) {
   const due = cues.filter(({from}) => from <= end);
-  const last = due.findLast(it => it.slots || it.band);
-  const isNews = last && [last.from, ...(last.slots?.names ?? []).map(([, time]) => time)].some(time => time > began);
-  const {slots, band} = isNews ? last : {slots: undefined, band: undefined};
+  const lastChange = (/** @type {Cue} */ {from, slots}) =>
+    Math.max(from, ...(slots?.names ?? []).map(([, time]) => time));
+  const tallies = due.filter(it => it.slots || it.band).sort((a, b) => lastChange(a) - lastChange(b));
+  const {slots, band} = tallies.at(-1) ?? {};
   return {slots, band, txn: due.findLast(it => it.txn)?.txn};
 }
 
@@ -61,10 +67,10 @@ const wordsFor = said =>
 /** @param {TraceEvent} said @param {string[]} pointers @param {Run} run since the sentence before @param {Run} whole
  * @returns {Narration} */
 function narrationOf(said, pointers, run, whole) {
-  const {view, members} = run.sceneAt(run.end);
+  const {view} = run.sceneAt(run.end);
   const spoken = bodyOf.say(said).words.en.match(/[A-Za-z][\w-]*/g) ?? [];
   const subject = [...new Set([...pointers, ...spoken])].filter(name => Object.hasOwn(view.nodes, name));
-  const column = Number(pointers.find(it => it.startsWith('column '))?.split(' ')[1]);
+  const column = pointers.map(columnOf).find(Boolean);
   return {
     from: run.began,
     to: run.end,
@@ -78,7 +84,8 @@ function narrationOf(said, pointers, run, whole) {
     timers: pointers.includes('timers'),
     board: true,
     client: pointers.find(name => view.nodes[name]?.client),
-    ...(column && {stake: {column}, cells: /** @type {Cells} */ (members.map(id => [id, String(column)]))}),
+    cells: cellsOf(pointers, []), // a column is the one at stake, which stands out by its colour
+    ...(column && {stake: {column}}),
   };
 }
 
@@ -97,7 +104,7 @@ export function claimPlan({store, lenses, lens}, origin, future) {
   const narrations = said.map((event, i) => {
     const run = whole.part(said[i - 1]?.time ?? began, event.time);
     const cues = ownStory(whole.part(began - 1, event.time)) ?? [];
-    return {...narrationOf(event, steps[i].point ?? [], run, whole), ...countedIn(run, cues)};
+    return {...narrationOf(event, steps[i].point ?? [], run, whole), ...countedAt(event.time, cues)};
   });
   return {
     beats: beatsOf({[lens.service]: narrations}, began, flightsIn(stretch, lenses), store.transport.speed).map(

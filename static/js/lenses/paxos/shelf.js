@@ -5,6 +5,7 @@ import {compare, decreeOf} from '../shared/ballot-order.js';
 import {Scene} from '../shared/scene.js';
 import {shortText} from '../values.js';
 import {pollsOf, presentDecree} from './ballots.js';
+import {outbidding, refusers} from './causes.js';
 import {acceptorsOf} from './situations.js';
 import {toneOf} from './tones.js';
 import {reporters} from './wishes.js';
@@ -30,7 +31,7 @@ export function shelves(moment, plot) {
   if (cell) cell.verdict = moment.i18n.t('board.paxos.chosen.short');
   // Name the instance. Otherwise a later instance's value would seem to replace a value that is already chosen.
   const remark = instance.decree ? moment.i18n.t('board.paxos.decree', {decree: instance.decree + 1}) : undefined;
-  return {servers, hasLabels: true, remark};
+  return {servers, hasLabels: true, remark, comparison: outbidding(moment, plot)};
 }
 
 /** Returns the cell that is drawn on an Accept in flight, with its ballot and value. Other messages get null.
@@ -43,12 +44,14 @@ export function cargo({type, fields: {ballot, value}}) {
 /** Builds the shelves for the latest instance of Paxos, at one moment of a story. */
 class Instance {
   /** @param {Moment} moment @param {Plot} plot */
-  constructor(moment, {opening, told, topics = []}) {
+  constructor(moment, plot) {
+    const {opening, told, topics = []} = plot;
     /** Whether the line beside each server shows the value that it has learned. */
     this.saysLearned = topics.includes('state');
     this.moment = moment;
     this.decree = presentDecree(moment);
     this.acceptors = acceptorsOf(moment);
+    this.refusers = refusers(moment, plot);
     this.opening = opening && new Scene(opening, moment.lens);
     this.pointed = told.at(-1)?.narration.cells ?? [];
     const {ending, truth, holders = []} = told.at(-1)?.narration.params ?? {};
@@ -98,8 +101,10 @@ class Instance {
     if (this.saysLearned && learned && learned === accepted?.value && this.moment.up.includes(id))
       return [{text: i18n.t('board.paxos.knows', {value: learned})}];
     if (decree < this.decree) return [{text: i18n.t('board.paxos.decree.short', {decree: decree + 1})}];
+    const {distinguishedProposer: only, ...options} = lens.described.options ?? {};
+    if (id === only) return [{text: this.say('only')}];
     const all = ['proposer', 'acceptor', 'learner'];
-    const roles = all.filter(role => lens.described.options?.[`${role}s`]?.includes(id) ?? true);
+    const roles = all.filter(role => !(only && role === 'proposer') && (options[`${role}s`]?.includes(id) ?? true));
     return roles.length && roles.length < all.length
       ? [{text: roles.map(role => i18n.t(`role.${role}`)).join(' · ')}]
       : [];
@@ -112,16 +117,15 @@ class Instance {
     return this.pointed.some(([node, column]) => node === id && names.includes(column));
   }
 
-  /** Returns the cell with the ballot that an acceptor has promised. It is outlined while a Nack from this acceptor is in
-   * flight, because the promise caused that refusal, or while the sentence points at it.
+  /** Returns the cell with the ballot that an acceptor has promised. It is outlined if it has caused a refusal, or while
+   * the sentence points at it.
    * @param {string} id @returns {Cell} */
   promisedCell(id) {
     const {promised, accepted} = this.moment.state(id);
     const cell = ballotCell('promised', this.say('promised'), promised);
     if (cell.look === 'empty') return cell;
-    const isRefusing = this.moment.flying.some(({type, src}) => type === 'Nack' && src === id);
     const isPointedAt = this.isPointedAt(id, promised) && !(accepted && compare(accepted.ballot, promised) === 0);
-    return isRefusing || isPointedAt ? {...cell, decides: true} : cell;
+    return this.refusers.includes(id) || isPointedAt ? {...cell, decides: true} : cell;
   }
 
   /** @param {string} id @returns {Cell} */

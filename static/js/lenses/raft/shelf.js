@@ -2,6 +2,7 @@
  * every server's log. */
 
 import {LogShelves, logCargo, rolePhrase} from '../shared/leaders/shelves.js';
+import {withCauses} from './causes.js';
 import {RAFT_LOG} from './log.js';
 
 /** @import {I18n, Message} from '../../types.js' */
@@ -10,7 +11,7 @@ import {RAFT_LOG} from './log.js';
 /** @import {Phrase, Plot, Shelves} from '../shared/shelf-types.js' */
 
 /** Returns the line of text beside a server, such as “leader · term 2”. A follower's line is empty, except that it shows
- * the follower's term while a running leader has a different term.
+ * the follower's term while a running leader has a different term, and its vote while candidates compete.
  * @param {Scene} scene @param {string} id @param {I18n} i18n @returns {Phrase} */
 function role(scene, id, {t}) {
   const s = scene.state(id);
@@ -18,6 +19,8 @@ function role(scene, id, {t}) {
   if (s.role !== 'follower') return rolePhrase(t(`role.${s.role}`), term);
   if (s.configuration?.learners?.includes(id)) return [{text: t('board.shelf.learner')}];
   const running = scene.up.map(other => scene.state(other));
+  const rivals = running.filter(it => it.role === 'candidate' && it.currentTerm === s.currentTerm);
+  if (rivals.length > 1 && s.votedFor) return [{text: t('shelf.raft.voted', {candidate: s.votedFor})}];
   const isDisputed = running.some(it => it.role === 'leader' && it.currentTerm !== s.currentTerm);
   return isDisputed ? [{text: term}] : [];
 }
@@ -35,7 +38,7 @@ const RAFT = {
 };
 
 /** @param {Moment} moment @param {Plot} plot */
-export const shelves = (moment, plot) => new LogShelves(moment, plot, RAFT).shelves();
+export const shelves = (moment, plot) => withCauses(new LogShelves(moment, plot, RAFT).shelves(), moment, plot);
 
 /** @param {Message} message @param {Shelves} shown @param {Moment} moment */
 export function cargo(message, shown, moment) {

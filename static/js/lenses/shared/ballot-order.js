@@ -9,3 +9,7 @@ export const compare = (a, b) =>
 
 /** @param {any} a @param {any} b */
 export const isSameBallot = (a, b) => a?.round === b?.round && a?.node === b?.node;
+
+/** Whether a ballot has lost to a higher one of its own instance, so that their numbers say why.
+ * @param {any} ballot @param {any} higher */
+export const isOutbid = (ballot, higher) => decreeOf(ballot) === decreeOf(higher) && compare(ballot, higher) < 0;

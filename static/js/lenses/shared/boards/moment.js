@@ -13,6 +13,7 @@ const STEP_EVENTS = 4000,
 export class Moment extends Scene {
   /** @param {View} view @param {Lens} lens @param {number} time @param {I18n} i18n
    * @param {{range: (from: number, to: number) => TraceEvent[], head?: number, room?: import('../../../types.js').Room,
+   *   viewAt?: (seq: number) => View|null,
    *   excerpts?: {before: (service: string, seq: number) => {since: number, events: TraceEvent[]}|null}|null}} trace */
   constructor(view, lens, time, i18n, trace) {
     super(view, lens);
@@ -35,6 +36,13 @@ export class Moment extends Scene {
   /** The latest event that comes before `events`, or 0 if they go back to the beginning of the run. */
   get missing() {
     return (this.known ??= recentEvents(this)).missing;
+  }
+
+  /** Returns the events of a story so far, from the action that it follows. Between stories there are none.
+   * @param {import('../shelf-types.js').Plot} plot */
+  eventsOf({opening, told}) {
+    const since = Math.min(opening?.seq ?? Infinity, told[0]?.before?.seq ?? Infinity);
+    return told.length ? this.events.filter(({seq}) => seq > since) : [];
   }
 
   /** Whether a rule may have been applied before `events`, and was not since.
