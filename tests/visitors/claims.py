@@ -24,6 +24,5 @@ def play_to_the_end(visitor: Visitor) -> float:
     """Return the seconds from the first sentence until the last one's picture is at rest."""
     began = visitor.seconds
     visitor.said = [visitor.page.caption]
-    while not visitor.page.is_over and visitor.seconds < began + 2 * LONGEST_SECONDS:
-        visitor.look()
+    visitor.look_until(lambda: visitor.page.is_over, 2 * LONGEST_SECONDS)
     return visitor.seconds - began

@@ -11,13 +11,13 @@ from app.sim.scenario import SHOW_ME, catalogue
 from app.sim.show_me import Claim, claims
 from app.sim.timeline import Timeline
 from app.texts import LANGS
+from tests.judge.films.films import Camera, faults_in, has_ring
 from tests.rooms.people import make_room
 from tests.sweeping import sampled
 from tests.visitors.claims import LONGEST_SECONDS, play_to_the_end, sentences_of, visitor_of
 from tests.visitors.visitors import Browser, Visitor, browsing
 
 CLAIMS = list(claims().values())
-IN_CI = [claims()[name] for name in ("paxos-livelock", "raft-old-term")]
 
 
 def plain(text: str) -> str:
@@ -71,13 +71,19 @@ def test_a_command_from_outside_ends_the_script() -> None:
     assert [it.kind for it in line.events(touched + 1, line.head) if it.kind in ("say", "restart")] == []
 
 
-@pytest.mark.parametrize("claim", sampled(CLAIMS, IN_CI), ids=lambda it: it.name)
+@pytest.mark.parametrize("claim", sampled(CLAIMS, [*filter(has_ring, CLAIMS)]), ids=lambda it: it.name)
 @pytest.mark.parametrize("lang", sampled(LANGS, 1))
-def test_it_says_only_its_sentences_and_ends_in_time(claim: Claim, lang: str, browser: Browser) -> None:
+def test_it_says_only_its_sentences_in_time_and_its_frames_agree(
+    claim: Claim, lang: str, browser: Browser
+) -> None:
     """The page's clock is simulated, so the time does not depend on the machine."""
     visitor = visitor_of(claim, browser, lang)
+    camera = Camera(browser)
     assert play_to_the_end(visitor) < LONGEST_SECONDS
     assert list(map(plain, visitor.said)) == list(map(plain, sentences_of(claim, lang)))
+    if has_ring(claim):
+        [film] = camera.take(claim.name)
+        assert not faults_in([film])
 
 
 def at_sentence(claim: Claim, browser: Browser, number: int) -> Visitor:

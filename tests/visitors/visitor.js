@@ -226,11 +226,12 @@ const misplaced = ctx => [...(visitor.order ??= new OrderJudge(ctx)).wrong];
 
 const startFilming = (ctx, {options}) => Boolean((visitor.camera = new Camera(ctx, visitor.caption, options)));
 const films = () => visitor.camera.take();
+const blindChecks = async () => (await import('../judge/films/bugs.js')).blindChecks(visitor.camera.films[0]);
 const filmLesson = async (_ctx, asked) => (await import('../judge/films/lesson.js')).filmLesson(asked);
 
 /** @type {Visitor} */ let visitor;
 /** What is asked of the page besides a picture. */
-const ANSWERS = {air, reduceMotion, frames, startFilming, films, filmLesson, shot, ...tryIt, beats, why, controls, look, copies, cost, blocked, figure, journey, misplaced, touchable, timers, mode, isAtRest, tab, asQuietRoom, prediction, otherEnding, title};
+const ANSWERS = {air, reduceMotion, frames, startFilming, films, blindChecks, filmLesson, shot, ...tryIt, beats, why, controls, look, copies, cost, blocked, figure, journey, misplaced, touchable, timers, mode, isAtRest, tab, asQuietRoom, prediction, otherEnding, title};
 for (const frame of messages()) {
   if (frame.enter) visitor = await Visitor.enter(frame.enter, frame.show);
   const answer = (await ANSWERS[frame.ask]?.(visitor?.ctx, frame)) ?? (await visitor.draw({heard: [], ms: 0, ...frame}));

@@ -69,6 +69,10 @@ def _read(name: str, films: list[dict[str, Any]], size: tuple[int, int] | None) 
     ]
 
 
+def faults_in(films: list[Film]) -> str:
+    return "\n".join(f"{film.name}: {fault}" for film in films for fault in film.faults)
+
+
 class Camera:
     """Films what the browser's present visitor sees. With a `device`, frames have its picture as markup."""
 
@@ -106,7 +110,9 @@ def film_lesson(browser: Browser, name: str, lang: str = "en", device: str = "")
 
 def settled_room(servers: Size = USUAL, seed: int | None = None, later_ms: int = 0) -> Room:
     """A room like the live one, once its protocols have leaders and its first writes are done."""
-    room = make_room(quiet_config(servers).model_copy(update={"seed": Settings().live_seed if seed is None else seed}))
+    room = make_room(
+        quiet_config(servers).model_copy(update={"seed": Settings().live_seed if seed is None else seed})
+    )
     room.tree.current.timeline.advance(OPENING_US + 1000 * later_ms)
     return room
 
@@ -150,7 +156,7 @@ def _watch_until_sentence(visitor: Visitor, number: int) -> None:
 
 def press_under_faults(visitor: Visitor, rng: Random, rounds: int = FAULTY_ROUNDS) -> None:
     """Each round has a fault, a button, and sometimes a repair."""
-    servers = [f"n{number + 1}" for number in range(visitor.room.config.nodes)]
+    servers = list(visitor.room.config.nodes)
     for _ in range(rounds):
         one, *others = rng.sample(servers, len(servers))
         cut = rng.randrange(len(others))
