@@ -3,10 +3,12 @@
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 
+import {withoutChatter} from '../../static/js/figure/ring/chatter.js';
 import zab from '../../static/js/lenses/zab.js';
 import {withCards} from '../../static/js/lenses/zab/cards.js';
-import {cargo, meritsOf, shelves} from '../../static/js/lenses/zab/shelf.js';
-import {NO_PLOT, eachShelf, lensOf, momentOf, textOf} from './hand-made.js';
+import {cargo, shelves} from '../../static/js/lenses/zab/shelf.js';
+import {meritsOf} from '../../static/js/lenses/zab/votes.js';
+import {NO_PLOT, eachShelf, lensOf, momentOf, textOf, viewOf} from './hand-made.js';
 
 const ZAB = lensOf('zab', zab, {groups: [['', ['role', 'currentEpoch']]]});
 const zxid = (epoch, counter) => epoch * 2 ** 32 + counter;
@@ -61,7 +63,7 @@ test('the epoch decides before the zxid, and that before the id', () => {
   assert.deepEqual(outlined(shown(voting('n1', [1, 5], [1, 4]))), ['zxid', '']);
   assert.deepEqual(outlined(shown(voting('n2', [1, 5], [1, 5]))), ['', 'myid']);
   assert.deepEqual(outlined(shown(voting('n1', [1, 5], [1, 5]))), ['', '']);
-  assert.deepEqual(outlined(shown(voting('n2', [1, 5], [1, 5], [1, 4]))), ['', 'zxid,myid', '']);
+  assert.deepEqual(outlined(shown(voting('n2', [1, 5], [1, 5], [1, 4]))), ['', 'zxid', '']);
   assert.deepEqual(outlined(shown(voting('n2', [1, 5], [1, 5], [1, 4]), {down: ['n3']})), ['', 'myid', '']);
   const byEpoch = shown(voting('n1', [2, 4], [1, 5]));
   assert.deepEqual(outlined(byEpoch), ['', '']);
@@ -71,15 +73,92 @@ test('the epoch decides before the zxid, and that before the id', () => {
   );
 });
 
-test('a sentence that compares two servers gets the two values', () => {
-  const note = states =>
-    shown(states, {}, {told: [{narration: {cells: [], params: {leader: 'n2', node: 'n1'}}}]}).servers.n2.cells.flatMap(
-      it => it.note ?? [],
-    );
+/** An author's sentence that names these nodes, and the cluster before it. */
+const authored = (subject, before, more) => ({
+  narration: {params: {}, subject},
+  before: before && viewOf(ZAB, before, more),
+});
+const generated = (params, cells) => ({narration: {key: 'beat', params, cells, subject: []}});
+const notesOf = all => eachShelf(all, ({cells}) => cells.flatMap(it => it.note ?? []).join());
+
+test('a sentence gets the one comparison that tells most', () => {
+  const mixed = voting('n2', [1, 5], [1, 5], [1, 4]);
+  const withBetterRival = [...voting('n2', [1, 5], [1, 5]), voting('n3', [1, 5], [1, 5], [1, 5])[2]];
+  for (const [states, sentence, expected] of [
+    [mixed, generated({leader: 'n2', node: 'n1'}, []), 'n2 n1 myid 2 > 1'],
+    [mixed, generated({leader: 'n2', node: 'n3'}, []), 'n2 n3 zxid 1.5 > 1.4'],
+    [mixed, generated({leader: 'n2', node: 'n3'}), ''],
+    [mixed, authored([]), 'n2 n3 zxid 1.5 > 1.4'],
+    [mixed, authored(['n1']), 'n2 n1 myid 2 > 1'],
+    [mixed, authored(['c1', 'n1']), ''],
+    [voting('n3', [1, 4], [1, 5], [1, 5]), authored([]), 'n3 n2 myid 3 > 2'],
+    [voting('n1', [2, 4], [1, 5]), authored([]), 'n1 n2 shelf.epoch 2 > 1'],
+    [voting('n1', [1, 4], [1, 5]), authored(['n1']), ''],
+    [withBetterRival, authored([]), ''],
+    [withBetterRival, authored(['n2']), 'n2 n1 myid 2 > 1'],
+  ]) {
+    const {comparison = {}} = shown(states, {clients: {c1: {}}}, {told: [sentence]});
+    assert.equal(Object.values(comparison).join(' '), expected);
+  }
+});
+
+test('the winner keeps the comparison that was shown, but not that of an earlier round', () => {
+  const election = voting('n2', [1, 1], [1, 1]).map(it => ({...it, round: 2}));
+  const notes = round => {
+    const states = [member('following', {leaderId: 'n2'}), member('leading', {leaderId: 'n2', round})];
+    return notesOf(shown(states, {}, {told: [authored([]), authored([], election)]}));
+  };
+  assert.deepEqual(notes(2), ['', 'myid 2 > 1']);
+  assert.deepEqual(notes(3), ['', '']);
+});
+
+test('with empty logs, a larger myid that has missed the election is drawn', () => {
+  const states = ['following', 'leading', 'following'].map(role => member(role, {leaderId: 'n2', log: []}));
+  const after = down => shown(states, {}, {told: [authored([], states, {down})]});
+  assert.deepEqual(notesOf(after(['n3'])), ['', '', 'shelf.late']);
+  assert.deepEqual(outlined(after(['n3'])), ['', '', 'myid']);
+  assert.ok(after(['n1']).columns);
+});
+
+test('a follower has caught up only if it was away and lacked a committed write', () => {
+  const leader = member('leading', {log: logOf(1, 2), committed: zxid(1, 2)});
+  const notes = (log, down) => {
+    const told = [authored([], [leader, member('following', {log})], {down})];
+    return notesOf(shown([leader, {...leader, role: 'following'}], {}, {told}))[1];
+  };
   assert.deepEqual(
-    [note(voting('n2', [1, 4], [1, 5])), note(voting('n2', [1, 5], [1, 5]))],
-    [['1.5 > 1.4'], ['2 > 1']],
+    [notes(logOf(1), ['n2']), notes(logOf(1, 2), ['n2']), notes(logOf(1), [])],
+    ['shelf.caught-up', '', ''],
   );
+});
+
+test('a remark says why nobody is served', () => {
+  const remark = (down, subject = []) =>
+    shown(
+      voting('n1', [1, 1], [1, 1], [1, 1], [1, 1]),
+      {down, clients: {c1: {pending: {}}}},
+      {told: [authored(subject)]},
+    ).remark;
+  assert.deepEqual(
+    [remark(['n4']), remark(['n3', 'n4']), remark(['n4'], ['c1'])],
+    [undefined, 'side.voters(2 4) · side.few', 'shelf.no-service'],
+  );
+});
+
+test('of the votes, only a sentence’s wave to running servers and delayed ones are drawn', () => {
+  const trips = [
+    ['Notification', 'n1', 'n2', 'told'],
+    ['Notification', 'n1', 'n3', 'told'],
+    ['Notification', 'n2', 'n1', 'told'],
+    ['Notification', 'n1', 'n2', 'other'],
+    ['Notification', 'n2', 'n1', 'other', true],
+    ['Ack', 'n2', 'n1', 'other'],
+  ].map(([type, src, dst, role, isDelayed], i) => ({m: {id: i + 1, type, src, dst}, role, isDelayed}));
+  const view = viewOf(ZAB, [{}, {}, {}], {down: ['n3']});
+  const drawn = more => withoutChatter(trips, 1, more, view).map(({m}) => m.id);
+  assert.deepEqual(drawn({chatter: 'Notification'}), [1, 5, 6]);
+  assert.deepEqual(drawn({chatter: 'Notification', comparison: {}}), [5, 6]);
+  assert.deepEqual(drawn({}), [1, 2, 3, 4, 5, 6]);
 });
 
 test('a vote is outlined if a living server shares it, and counted from two on', () => {

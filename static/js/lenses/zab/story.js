@@ -8,7 +8,9 @@ import {write} from '../shared/leaders/replication.js';
 import {majority} from '../shared/leaders/situations.js';
 import {zxidText} from '../shared/zxids.js';
 import {cue, flying, helpersIn, slotsOf} from '../stories/cues.js';
+import {rejoining} from './rejoining.js';
 import {votersOf} from './situations.js';
+import {decidingField} from './votes.js';
 
 /** @import {Cue} from '../../figure/story/types.js' */
 /** @import {Applied, Run, Sent} from '../../figure/story/run.js' */
@@ -41,7 +43,13 @@ function loggedBy(run, {data}, acks) {
 }
 
 /** @param {Run} run @returns {Cue[]} */
-export const story = run => [...elections(run), ...write(run, BROADCAST, votersOf(run.before)), ...comeback(run)];
+export const story = run => [...elections(run), ...write(run, BROADCAST, votersOf(run.before)), ...repairs(run)];
+
+/** Returns the cues in which a leader steps down, or a server gets the leader's history. @param {Run} run */
+export function repairs(run) {
+  const cues = comeback(run);
+  return [...cues, ...rejoining(run, cues)];
+}
 
 /** @param {Run} run */
 export const elections = run => [
@@ -117,25 +125,26 @@ function election(run, won) {
   const syncs = run.by(leader, 'epoch-quorum', 0, won.time).at(-1);
   const counted = run.by(leader, 'leader-acknowledged', syncs?.time, won.time);
   const slots = slotsOf('synced', leader, quorum.length, counted, 'voter', quorum);
-  const vote = flying(
-    run.wave(looks, 'Notification'),
-    [leader].filter(id => id !== looks?.node),
-  );
   const history = {...flying(run.wave(syncs, 'NewLeader'), helpersIn(slots)), slots};
   return [
     ...cue(failed, 'votes', 'zab.in-vain', {old: failed?.data.leader}, {subject: failed?.data.quorum, board: true}),
-    ...cue(
-      stepsDown ? undefined : looks,
-      'candidate',
-      'zab.looks',
-      {node: looks?.node, zxid: zxidText(looks ? run.sceneAt(looks.time).state(looks.node).lastProcessed : 0)},
-      {...vote, isDetail: better.length > 0},
-    ),
+    ...(stepsDown ? [] : candidacy(run, won, better)),
     ...better,
     ...(absent.length ? absent : voted(run, won)),
     ...cue(syncs, 'sync', 'zab.syncs', {leader, epoch}, history),
     ...cue(won, 'leader', 'conclusion.elected.zab', {leader, need: quorum.length, of, era: epoch}, {slots}),
   ];
+}
+
+/** Returns the cue in which the winner votes for itself. Any other server would change its vote while that sentence stands.
+ * @param {Run} run @param {Applied} won @param {Cue[]} better the comparisons that follow @returns {Cue[]} */
+function candidacy(run, won, better) {
+  const {node} = won;
+  const looks = ofVoters(run, 'look-for-leader', won).findLast(it => it.node === node);
+  if (!looks) return [];
+  const votes = flying(run.wave(looks, 'Notification'), [better[0]?.params.node]);
+  const zxid = zxidText(run.sceneAt(looks.time).state(node).lastProcessed);
+  return cue(looks, 'candidate', 'zab.looks', {node, zxid}, {...votes, isDetail: better.length > 0});
 }
 
 /** Returns the cue for the moment at which the winner has a majority of votes, but is not yet established as leader.
@@ -156,15 +165,8 @@ function absentFavourite(run, {node: leader, time}) {
   const scene = run.sceneAt(over.time - 1);
   const rivals = scene.reach(leader, votersOf(scene));
   const leading = rivals.find(id => scene.state(id).role === 'leading');
-  const node = leading ?? rivals.find(id => lead(scene, id, leader) > 0);
+  const node = leading ?? rivals.find(id => decidingField(scene, id, leader));
   return node ? cue(over, 'votes', leading ? 'zab.absent' : 'zab.too-late', {node, leader}) : [];
-}
-
-/** Positive if one server beats the other in an election. @param {Run['before']} scene @param {string} one @param {string} other */
-function lead(scene, one, other) {
-  const [a, b] = [scene.state(one), scene.state(other)];
-  const byId = scene.members.indexOf(one) - scene.members.indexOf(other);
-  return a.currentEpoch - b.currentEpoch || a.lastProcessed - b.lastProcessed || byId;
 }
 
 /** A vote can outlive its candidate and win. The later winner has then followed a server that it does not reach.
@@ -175,8 +177,9 @@ const failedElection = (run, won) =>
   );
 
 /** Returns up to two cues in which a server changes its vote to the winner, each with the deciding field: epoch, last zxid
- * or id. The first is about a voter with an older history, if possible one with a higher id than the winner. The second is
- * about a voter with the same history. @param {Run} run @param {Applied} won @param {number} since @returns {Cue[]} */
+ * or id. The first is about a voter with an older history, and the second about one with the same. If there is such a tie,
+ * the first is told only of a voter with a higher id than the winner.
+ * @param {Run} run @param {Applied} won @param {number} since @returns {Cue[]} */
 function comparison(run, won, since) {
   const {node: leader} = won;
   const reasonOf = (/** @type {{node: string, time: number}} */ {node, time}) => {
@@ -191,20 +194,14 @@ function comparison(run, won, since) {
     .map(({src, time}) => ({node: src, time}))
     .filter(({node, time}) => node !== leader && voters.includes(node) && isNewVote(run, node, time, leader));
   const behind = moves.filter(reasonOf);
-  const older = behind.find(({node}) => voters.indexOf(node) > voters.indexOf(leader)) ?? behind.at(0);
-  const tied = moves.find(move => !reasonOf(move) && move.time !== older?.time);
+  const larger = behind.find(({node}) => voters.indexOf(node) > voters.indexOf(leader));
+  const tied = moves.find(move => !reasonOf(move) && move.time !== larger?.time);
+  const older = larger ?? (tied ? undefined : behind.at(0));
   return [older, tied].flatMap(moved => {
     if (!moved) return [];
     const {node, time} = moved;
-    const votes = run.wave(moved, m => m.type === 'Notification' && m.fields.leader === leader);
     const cells = lastCells(run.sceneAt(time), [leader, node]);
-    const more = {
-      ...flying(votes, [leader]),
-      cells,
-      subject: [leader],
-      board: true,
-      isMinor: Boolean(older) && moved === tied,
-    };
+    const more = {cells, subject: [leader], board: true, isMinor: Boolean(older) && moved === tied};
     return cue(moved, 'votes', `zab.better${reasonOf(moved)}`, {node, leader}, more);
   });
 }

@@ -1,13 +1,12 @@
 /** The story of ZooKeeper: ZAB's elections, and what happens to a client's request and session. */
 
-import {comeback} from '../shared/leaders/comeback.js';
 import {replication} from '../shared/leaders/replication.js';
 import {majority} from '../shared/leaders/situations.js';
 import {SEQUENTIAL, WRITES, shortPrefix} from '../shared/znode-requests.js';
 import {zxidText} from '../shared/zxids.js';
 import {cue, flying, nodesOf} from '../stories/cues.js';
 import {votersOf} from '../zab/situations.js';
-import {BROADCAST, elections} from '../zab/story.js';
+import {BROADCAST, elections, repairs} from '../zab/story.js';
 import {heldBy, ownerOf} from './situations.js';
 
 /** @import {Cue} from '../../figure/story/types.js' */
@@ -21,7 +20,7 @@ export const story = run => [
   ...committedInTime(run),
   ...run.all('session-expires').flatMap(end => expiry(run, end)),
   ...lateReturn(run),
-  ...comeback(run),
+  ...repairs(run),
 ];
 
 /** A client's session ends, and a client that watched one of its znodes hears of that.
