@@ -8,6 +8,8 @@ import {layOut} from '../../static/js/figure/ring/layout.js';
 import {routeOf} from '../../static/js/figure/ring/routes.js';
 import {shortened, widthOf} from '../../static/js/figure/ring/text.js';
 
+const shorter = {request: [], answer: []};
+const clientOf = id => ({id, name: id, request: [{text: 'write x=8'}], answer: [{text: 'waiting'}], shorter});
 const ROOMS = {laptop: [1366, 472], desk: [960, 472], phone: [390, 484]};
 const SIZES = [3, 4, 5, 6, 7];
 
@@ -19,7 +21,7 @@ function shotOf(count, {marks = {}, ...more} = {}) {
   const shot = {
     picture: 'ring',
     servers: idsOf(count).map(id => ({id, status: 'up', shelf: {cells: cellsOf(id), role: [{text: 'FOLLOWING'}]}})),
-    clients: [{id: 'c1', request: [{text: 'write x=8'}], answer: [{text: 'waiting'}]}],
+    clients: [clientOf('c1')],
     shelves: {hasLabels: false},
     majority: null,
     sides: [],
@@ -97,7 +99,7 @@ test('a wall stands between two servers exactly if they are on different sides',
 });
 
 test('a wall stands between a client and a server exactly if they are on different sides', () => {
-  const clients = ['c1', 'c2'].map(id => ({id, request: [{text: id}], answer: []}));
+  const clients = ['c1', 'c2'].map(clientOf);
   forEachRing((count, room, what) => {
     const ids = idsOf(count);
     for (const side of subsetsOf(ids).filter(it => it.includes('n1') && it.length < count))

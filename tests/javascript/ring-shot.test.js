@@ -6,7 +6,6 @@ import {test} from 'node:test';
 import './document.js';
 import {castOf} from '../../static/js/figure/ring/cast.js';
 import {shotOf} from '../../static/js/figure/ring/shot.js';
-import {clientsOf} from '../../static/js/figure/ring/shot-clients.js';
 import {cellInWords, serverOf, timeLeft} from '../../static/js/figure/ring/shot-servers.js';
 import {shotInWords} from '../../static/js/figure/ring/shot-words.js';
 import {unwalledCuts} from '../../static/js/figure/ring/walls.js';
@@ -16,7 +15,7 @@ import {NO_PLOT, i18n, lensOf, textOf, viewOf} from './hand-made.js';
 const RAFT = lensOf('raft', raft, {groups: [['', ['role', 'currentTerm']]]});
 const state = role => ({role, currentTerm: 2, log: []});
 const THREE = ['leader', 'follower', 'follower'].map(state);
-const withCast = scene => ({...scene, cast: castOf({store: {range: () => []}}, scene)});
+const withCast = scene => ({...scene, cast: castOf({playhead: {}, lens: RAFT, store: {range: () => []}}, scene)});
 const sceneOf = (more, position, rest) =>
   withCast({
     ...{lens: RAFT, i18n, time: 100, players: {}, requests: {}, timingOut: [], names: {n1: 'n1', n2: 'n2', n3: 'n3'}},
@@ -139,50 +138,6 @@ test('a frame is read as its verdicts, holders, majority, remarks, waits and ans
     'n2 → n1: well?',
     'answered',
   ]);
-});
-
-const request = outcome => ({outcome, request: [[{text: 'write x=8'}], [{text: 'x=8'}]], answer: [[{text: outcome}]]});
-const clients = (requests, position, nodes) =>
-  clientsOf(
-    sceneOf({clients: {c1: {}, c2: {}, c3: {}}, nodes}, position, {
-      requests: {c1: null, c2: null, c3: null, ...requests},
-    }),
-  );
-
-test('a client’s face and answer follow its outcome, unless it does not run', () => {
-  for (const [outcome, status, mood, answer] of [
-    ['waiting', 'up', 'waiting', {text: 'waiting', tone: undefined}],
-    ['confirmed', 'up', 'glad', {text: 'confirmed', tone: 'good'}],
-    ['refused', 'up', 'sad', {text: 'refused', tone: 'bad'}],
-    ['unknown', 'up', 'worried', {text: 'unknown', tone: undefined}],
-    ['confirmed', 'paused', 'asleep', {text: 'status.paused'}],
-    ['confirmed', 'crashed', 'out', {text: 'status.crashed'}],
-  ])
-    assert.deepEqual(clients({c2: request(outcome)}, {subject: ['c2']}, {c2: {status}}), [
-      {
-        id: 'c2',
-        mood,
-        answer: [answer],
-        isSubject: true,
-        request: [
-          {text: 'write ', tone: 'ink'},
-          {text: 'x=8', tone: 'stake'},
-        ],
-        said: `client.aria(c2 write x=8, ${answer.text})`,
-      },
-    ]);
-});
-
-test('two clients are drawn: the sentence’s, then the story’s, then those that wait', () => {
-  const drawn = (...args) =>
-    clients(...args)
-      .map(it => it.id)
-      .join();
-  const all = {c1: request('confirmed'), c2: request('confirmed'), c3: request('waiting')};
-  assert.equal(drawn({}), 'c1');
-  assert.equal(drawn(all), 'c1,c3');
-  assert.equal(drawn(all, {subject: ['n1', 'c2']}), 'c2,c3');
-  assert.equal(drawn(all, {told: ['c3', 'c2', 'c1'].map(client => ({narration: {client, subject: []}}))}), 'c1,c2');
 });
 
 test('an open question hides every conclusion', () => {

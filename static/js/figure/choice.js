@@ -13,7 +13,7 @@ import {columnOf, pointersIn} from './pointers.js';
  * @property {boolean} hasShelves whether the protocol's lens can describe shelves
  * @property {boolean} hasLogs whether the shelves show logs, of which only the last entries fit
  * @property {number} servers the number of servers
- * @property {string[]} [clients] their names
+ * @property {number} [clients] the number of clients. An author's sentences may name any of them
  * @property {string[][]} [pointers] what each of an author's sentences points at. A story has none. For a scenario without
  *   pointers the list is empty, and its sentences may be about anything
  * @property {boolean} wantsDetails whether the switch *Details* is on
@@ -21,7 +21,7 @@ import {columnOf, pointersIn} from './pointers.js';
  */
 
 const MOST_SERVERS = 7;
-export const MOST_CLIENTS = 2;
+export const MOST_CLIENTS = 4;
 const SHELF_CELLS = 3;
 
 /** @param {string[]} names that one sentence points at @returns {boolean} whether they are more than a shelf has room for */
@@ -31,8 +31,8 @@ function needsWholeLogs(names) {
 }
 
 /** @param {Occasion} occasion @returns {Picture} */
-export function choosePicture({hasShelves, hasLogs, servers, clients = [], pointers, wantsDetails, wantsLines}) {
-  const isCrowded = pointers?.some(names => clients.filter(id => names.includes(id)).length > MOST_CLIENTS);
+export function choosePicture({hasShelves, hasLogs, servers, clients = 0, pointers, wantsDetails, wantsLines}) {
+  const isCrowded = pointers && clients > MOST_CLIENTS;
   if (wantsDetails || !hasShelves || servers > MOST_SERVERS || isCrowded) return 'details';
   const needsLines = hasLogs && pointers && (!pointers.length || pointers.some(needsWholeLogs));
   return (wantsLines ?? needsLines) ? 'lined' : 'ring';
@@ -63,7 +63,7 @@ export function pictureIn(ctx, view, lens = ctx.lens) {
     hasShelves: hasShelves(lens),
     hasLogs: Boolean(lens.hasLogShelves),
     servers: serversOf(view, lens).length,
-    clients: Object.entries(view?.nodes ?? {}).flatMap(([id, {client}]) => (client ? [id] : [])),
+    clients: Object.values(view?.nodes ?? {}).filter(it => it.client && !it.joined).length,
     pointers: pointersOn(ctx),
     wantsDetails: wantsDetails(ctx),
     wantsLines: ctx.showing?.isLinedUp,

@@ -19,8 +19,10 @@ const KNOWN = new Map([
 ]);
 /** @type {Look[]} */
 const PASSERS_BY = [
-  {skin: '#a8734f', hair: '#4a3a36', front: CURLS},
+  {skin: '#e9b98f', hair: '#c2571f', front: SHORT},
   {skin: '#efc39c', hair: '#9aa3ad', front: PARTED, back: LONG},
+  {skin: '#a8734f', hair: '#4a3a36', front: CURLS},
+  {skin: '#d9a273', hair: '#262a33', front: PARTED, back: LONG},
 ];
 
 /** The lines of a mouth, with those of brows or of closed eyes. */

@@ -1,6 +1,7 @@
 /** Adapts the shelves (the cells of state beside each server) to a sentence of a lesson or a scenario. It removes what the
  * lesson has not explained yet, and adds facts that the sentence refers to, such as a server's term. */
 
+import {withheld} from '../../lenses/shared/fates.js';
 import {strengthOf} from '../board/headed.js';
 import {diskCell} from '../disk-cell.js';
 import {slowLinks} from '../stage/facts.js';
@@ -58,7 +59,7 @@ function withoutUnexplained(shelves, {hidden}, moment) {
     const cells = isElection ? voteCells(moment, id) : [valueCell(moment, id)];
     return [id, {...shelf, cells}];
   });
-  return {servers: Object.fromEntries(servers), hasLabels: isElection};
+  return {servers: Object.fromEntries(servers), hasLabels: isElection, fates: withheld(shelves.fates, 'stale')};
 }
 
 /** @param {Moment} moment @param {string} id @returns {Cell[]} */

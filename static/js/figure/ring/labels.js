@@ -1,11 +1,12 @@
 /** Builds all labels of a picture, and places them in order of importance so that they do not overlap. */
 
+import {clientLabel} from './client-label.js';
 import {bandOutline} from './band.js';
 import {along, boxAround, centroid, grown, isInside, sampled} from './geometry.js';
 import {at, coin} from './marks.js';
 import {around, placeLabels} from './placing.js';
 import {coinLabels, coinRadius, footLabels, remarkLabels} from './remarks.js';
-import {clientLabel, roleLabels} from './roles.js';
+import {roleLabels} from './roles.js';
 import {routeOf} from './routes.js';
 import {committedLabels, titleLabels} from './ruling.js';
 import {BOLD, LINE_EM, SEMIBOLD, textShape, widthOf} from './text.js';

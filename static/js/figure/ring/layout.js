@@ -1,8 +1,9 @@
 /** Computes the positions of a frame's servers, clients and partition lines, for a given width and height. */
 
+import {cornerSeat} from './client-seats.js';
 import {ringGeometry} from './geometries.js';
 import {rowsLayout} from './rows.js';
-import {cornerSeat, ringSeat} from './seats.js';
+import {ringSeat} from './seats.js';
 import {wallsOf} from './walls.js';
 
 /** @import {Fitted} from './geometries.js' */
@@ -37,7 +38,7 @@ export function ringLayout(shot, geometry, width, height) {
   );
   const top = ringSeat(shot.servers[0], 0, ring, geometry);
   const clients = Object.fromEntries(
-    shot.clients.map(({id}) => [id, cornerSeat(order.clients.indexOf(id), top, geometry)]),
+    shot.clients.map(({id}) => [id, cornerSeat(order.clients.indexOf(id), order.clients.length, top, geometry)]),
   );
   return {geometry: name, isLined: false, width, height, hub, sizes, seats, clients, walls: []};
 }

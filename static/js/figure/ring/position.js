@@ -4,6 +4,7 @@
 import {isJustBroken, lawsOnStage} from '../../core/laws.js';
 import {markOf, pendingNetwork, withPendingCrashes} from '../../core/pending.js';
 import {castOf} from './cast.js';
+import {clientsOn} from './cast-clients.js';
 import {askedBy, viewAfterAction} from './requests.js';
 import {endOf} from '../story/motion.js';
 import {pictureIn} from '../choice.js';
@@ -86,7 +87,6 @@ function nameOf({story, actions, i18n}, view, id) {
 export function sceneOf(ctx, view, time) {
   const {lens, i18n, store, players = {}} = ctx;
   const ids = Object.keys(view.nodes);
-  const clients = ids.filter(id => view.nodes[id].client && lens.client in view.nodes[id].services);
   const position = positionOf(ctx, view);
   const early = position.told.at(-1)?.narration.params.earlyIds ?? [];
   /** @type {Omit<Scene, 'cast'>} */ const scene = {
@@ -98,7 +98,9 @@ export function sceneOf(ctx, view, time) {
     trace: store,
     view: {...withPendingCrashes(ctx, view), network: pendingNetwork(ctx, view.network)},
     picture: pictureIn(ctx, view) === 'lined' ? 'lined' : 'ring',
-    requests: Object.fromEntries(clients.map(id => [id, askedBy(ctx, view, id)])),
+    requests: Object.fromEntries(
+      clientsOn(view, lens).map(id => [id, askedBy(ctx, view, id, position.told[0]?.before)]),
+    ),
     timingOut: ids.filter(id => markOf(ctx, id) === 'timer' || early.includes(id)),
     names: Object.fromEntries(ids.map(id => [id, nameOf(ctx, view, id)])),
     isBroken: hasBrokenLaw(ctx, view),

@@ -1,8 +1,11 @@
-/** Finds each client's request and the answer that it got. An answer stays visible until the user's next action. */
+/** Finds each client's request and the answer that it got. An answer stays until the next action, or to the end of its story. */
 
 import {bodyOf} from '../../core/events.js';
 
 /** @import {Ctx, Event, View} from '../../types.js' */
+
+/** A client's latest answer is searched for in this many past events. */
+const MOST_EVENTS = 2000;
 
 /** @type {WeakMap<View, {action?: Event, events: Event[]}>} */
 const known = new WeakMap();
@@ -35,14 +38,27 @@ export function viewAfterAction(store, view) {
   return after;
 }
 
-/** @param {Ctx} ctx @param {View} view @param {string} id a client
- * @returns {import('../../lenses/shared/asked.js').Asked|null} */
-export function askedBy({lens, store, i18n}, view, id) {
+/** @param {Event[]} events @param {string} id a client @param {Ctx['lens']} lens */
+const rulesOf = (events, id, lens) => events.flatMap(e => (e.node === id && e.service === lens.client ? e.why : []));
+
+/** Returns a client's latest request with its answer, even if that came before the latest action.
+ * @param {Pick<import('./shot.js').Scene, 'lens'|'i18n'|'trace'|'view'>} scene @param {string} id */
+export function latestAnswer({lens, i18n, trace, view}, id) {
   if (view.nodes[id].status === 'crashed') return null;
-  const {action, events} = sinceLastAction(store, view);
+  const rules = rulesOf(trace.range(Math.max(1, view.seq - MOST_EVENTS), view.seq), id, lens);
+  return lens.asked(view.nodes[id].services[lens.client]?.state ?? {}, {rules, before: {}}, i18n);
+}
+
+/** @param {Ctx} ctx @param {View} view @param {string} id a client
+ * @param {View|null} [start] the cluster before the story, which may have several commands
+ * @returns {import('../../lenses/shared/asked.js').Asked|null} */
+export function askedBy({lens, store, i18n}, view, id, start) {
+  if (view.nodes[id].status === 'crashed') return null;
+  const {action, events: latest} = sinceLastAction(store, view);
+  const events = action && start ? [...store.range(start.seq + 1, action.seq), ...latest] : latest;
   const stateIn = (/** @type {View|null|undefined} */ at) => at?.nodes[id]?.services[lens.client]?.state ?? {};
   if (action && !viewsAt.has(action)) viewsAt.set(action, store.viewAt(action.seq));
-  const rules = events.flatMap(({node, service, why}) => (node === id && service === lens.client ? why : []));
+  const rules = rulesOf(events, id, lens);
   const sent = events.flatMap(e => (e.node === id && e.kind === 'send' ? bodyOf.send(e).fields : []));
   return lens.asked(stateIn(view), {rules, sent, before: stateIn(action && viewsAt.get(action))}, i18n);
 }

@@ -1,7 +1,7 @@
-/** Builds the labels beside nodes: a server's role, the value that a proposer proposes, and a client's request and answer. */
+/** Builds the labels beside servers: a server's role, and the value that a proposer proposes. */
 
 import {LEGIBLE_TYPE_PX} from './geometries.js';
-import {at, stroke} from './marks.js';
+import {stroke} from './marks.js';
 import {insideRing} from './placing.js';
 import {MANY_SERVERS} from './seats.js';
 import {
@@ -19,7 +19,7 @@ import {
 /** @import {Shape} from '../board/shapes.js' */
 /** @import {Phrase, Shelf} from '../../lenses/shared/shelf-types.js' */
 /** @import {Label} from './placing.js' */
-/** @import {Client, Layout, Point, Seat, Server, Sizes} from './types.js' */
+/** @import {Layout, Point, Seat, Server, Sizes} from './types.js' */
 
 /** Returns positions to try for a server's role label: the usual one first, and then others further out and higher up.
  * @param {Seat} seat @param {number} width @param {number} lift @param {Layout} layout @returns {Point[]} */
@@ -134,28 +134,4 @@ function flagLabels({id, shelf: {flag}}, layout) {
 export function roleLabels(server, layout) {
   if (server.shelf.flag && server.status === 'up') return flagLabels(server, layout);
   return server.shelf.role.length ? [roleLabel(server, layout)] : [];
-}
-
-/** @param {Client} client @param {Layout} layout @returns {Label} */
-export function clientLabel({id, request, answer}, {clients, sizes}) {
-  const {x, y, words} = clients[id];
-  const {roleType, valueType, leastType} = sizes;
-  const fit = (/** @type {Phrase} */ phrase, /** @type {number} */ size) =>
-    fittedPhrase(phrase, words.right - words.left, {size, least: leastType});
-  const lines = answer.length
-    ? [fit(request, (roleType + valueType) / 2), fit(answer, roleType)]
-    : [fit(request, roleType)];
-  const width = Math.max(...lines.map(line => line.width));
-  const direction = words.left > x ? 1 : -1;
-  const shapes = lines.map(({phrase, size}, i) =>
-    at({x: (-direction * width) / 2, y: (i - (lines.length - 1) / 2) * 1.28 * roleType}, [
-      phraseShape(phrase, {
-        size,
-        anchor: direction > 0 ? 'start' : 'end',
-        tone: lines.length > 1 && !i ? 'ink' : 'muted',
-      }),
-    ]),
-  );
-  const places = [{x: (direction > 0 ? words.left : words.right) + (direction * width) / 2, y}];
-  return {key: `client ${id}`, kind: 'request', width, height: lines.length * 1.2 * roleType, shapes, places};
 }

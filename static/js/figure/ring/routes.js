@@ -6,6 +6,8 @@ import {between, curve, distance, mix, part} from './geometry.js';
 
 /** The gap between each end of a route and its node, in radii of a server's disc. */
 const CLEARANCE = 0.3;
+/** The distance from a client's face to the end of a usual label, in the same unit. */
+const LABEL_REACH = 4.6;
 
 /** Returns a route's Bézier control point on a phone, where routes must pass between the cells on the left and on the right.
  * @param {Seat} own @param {Seat} other @param {Layout} layout @returns {Point} */
@@ -38,10 +40,11 @@ function fromClient(client, server, {hub, seats, clients, sizes, isLined, geomet
   const below = {x: client.x, y: client.y + (geometry === 'phone' ? 3 : 1.8) * sizes.disc};
   if (isLined) return [client, {x: client.x - sizes.disc, y: server.y}, server];
   if (Object.values(clients).some(({x, y}) => x === client.x && y > client.y)) {
-    const start = {x: client.words.right - 0.5 * sizes.disc, y: client.y};
-    const down = {x: top.x - top.r, y: top.y + 2.5 * sizes.disc};
+    const inwards = Math.sign(top.x - client.x);
+    const start = {x: client.x + inwards * LABEL_REACH * sizes.disc, y: client.y};
+    const down = {x: top.x - inwards * top.r, y: top.y + 2.5 * sizes.disc};
     return server === top
-      ? [start, {x: top.x - top.r, y: start.y}, top]
+      ? [start, {x: down.x, y: start.y}, top]
       : [start, down, {x: hub.x, y: mix(hub.y, server.y, 0.3)}, server];
   }
   const isNext = server === Object.values(seats).at(-1) && server.y < hub.y && client.x < top.x && !server.isShelfBelow;

@@ -1,8 +1,9 @@
 /** Lays out the lined-up picture, which has one row for each server: its disc, followed by its cells. */
 
+import {seatBesideRows} from './client-seats.js';
 import {rowsGeometry} from './geometries.js';
 import {boxAround, clamp, grown} from './geometry.js';
-import {clientSeat, ellipsisWidth, labelHeight, placeCells} from './seats.js';
+import {ellipsisWidth, labelHeight, placeCells} from './seats.js';
 import {LINE_EM} from './text.js';
 
 /** @import {Cell, Shelf} from '../../lenses/shared/shelf-types.js' */
@@ -50,9 +51,9 @@ function columnsOf({servers}, width, sizes, isPhone, hasRolesBeside) {
 /** Returns the y of the first row and the distance between rows. Space is left above for the column titles and, on a phone, the
  * clients, and below for the majority's label.
  * @param {Shot} shot @param {number} height @param {Sizes} sizes @param {boolean} isPhone */
-function heightsOf({servers, clients}, height, sizes, isPhone) {
+function heightsOf({servers, seating}, height, sizes, isPhone) {
   const line = 1.3 * LINE_EM * sizes.labelType;
-  const top = line + (isPhone ? (clients.length ? 1.85 : 0.6) * sizes.disc : sizes.gap);
+  const top = line + (isPhone ? (seating.rows.clients.length ? 1.85 : 0.6) * sizes.disc : sizes.gap);
   const pitch = Math.min(2.6 * sizes.cellHeight, (height - top - line) / servers.length);
   const spare = height - top - line - pitch * servers.length;
   return {pitch, first: top + spare / 2 + 0.42 * pitch};
@@ -87,13 +88,9 @@ export function rowsLayout(shot, ordered, width, height) {
     return {x, y, r, shelf, card, role, cells, isShelfBelow: false};
   }
 
-  /** @param {number} place */
-  function clientAt(place) {
-    const {disc, gap} = sizes;
-    if (!isPhone) return clientSeat({x: disc, y: (1.6 + 2 * place) * disc}, x - 1.4 * r, sizes);
-    const limit = shot.clients.length > 1 ? ((place + 1) * width) / 2 : width;
-    return clientSeat({x: (place * width) / 2 + 0.8 * disc, y: 0.9 * disc}, limit - gap, sizes);
-  }
+  const places = shot.seating.rows.clients;
+  const clientAt = (/** @type {string} */ id) =>
+    seatBesideRows(places.indexOf(id), places.length, isPhone ? width : x - 1.4 * r, {name, sizes});
 
   return {
     geometry: name,
@@ -103,7 +100,7 @@ export function rowsLayout(shot, ordered, width, height) {
     hub: {x: x - 2 * r, y: first + (pitch * (ordered.length - 1)) / 2},
     sizes,
     seats: Object.fromEntries(ordered.map((server, i) => [server.id, seatOf(server, first + i * pitch)])),
-    clients: Object.fromEntries(shot.clients.map(({id}, place) => [id, clientAt(place)])),
+    clients: Object.fromEntries(shot.clients.map(({id}) => [id, clientAt(id)])),
     walls: [],
   };
 }

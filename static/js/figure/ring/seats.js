@@ -1,11 +1,10 @@
-/** Computes the positions of servers and clients on the ring, and of the cells beside each server. */
+/** Computes the positions of servers on the ring, and of the cells beside each server. */
 
 import {boxAround, grown} from './geometry.js';
-import {LINE_EM} from './text.js';
 
 /** @import {Cell} from '../../lenses/shared/shelf-types.js' */
 /** @import {Fitted} from './geometries.js' */
-/** @import {Box, ClientSeat, Seat, Server, Shot, Sizes} from './types.js' */
+/** @import {Box, Seat, Server, Shot, Sizes} from './types.js' */
 
 /** A ring of this many servers or more is crowded, and its discs are smaller. */
 export const MANY_SERVERS = 6;
@@ -92,27 +91,4 @@ export function ringSeat(server, place, {servers, shelves}, geometry) {
   const indent = shelves.hasEarlier ? ellipsisWidth(sizes) : 0;
   const cells = placeCells(server.shelf.cells, parts.shelf, indent, sizes);
   return {x: disc.x, y: disc.y, r: r * (server.isObserver ? OBSERVER_DISC : 1), ...parts, cells};
-}
-
-/** Returns the position of a client's icon, and a box for two lines of text between the icon and the x coordinate `limit`.
- * @param {{x: number, y: number}} face @param {number} limit
- * @param {Sizes} sizes @returns {ClientSeat} */
-export function clientSeat({x, y}, limit, {disc, gap, roleType}) {
-  const r = 0.7 * disc;
-  const [left, right] = limit > x ? [x + r + 2 * gap, limit] : [limit, x - r - 2 * gap];
-  const half = 1.1 * LINE_EM * roleType;
-  return {x, y, r, words: {left, right, top: y - half, bottom: y + half}};
-}
-
-/** Returns a client's position. The first client is in the top left corner. The second is in the top right corner, or on a
- * phone under the first.
- * @param {number} place 0 or 1 @param {Seat} top the seat at the top of the ring @param {Fitted} geometry */
-export function cornerSeat(place, top, {name, frame, sizes}) {
-  const {disc, gap} = sizes;
-  const inset = {laptop: 2.1, desk: 1.4, phone: 0.95}[name] * disc;
-  const y = top.y - (name === 'phone' ? 1.15 : 0.45) * disc;
-  const beforeDisc = top.x - top.r - 4 * gap;
-  if (place === 0) return clientSeat({x: frame.left + inset, y}, beforeDisc, sizes);
-  if (name === 'phone') return clientSeat({x: frame.left + inset, y: y + 1.65 * disc}, beforeDisc, sizes);
-  return clientSeat({x: frame.right - inset, y}, top.card.right + 2 * gap, sizes);
 }

@@ -3,6 +3,7 @@
 
 import {serversOf} from '../../core/leaders.js';
 import {Moment} from '../../lenses/shared/boards/moment.js';
+import {withheld} from '../../lenses/shared/fates.js';
 import {sidesOf} from '../board/headed.js';
 import {clientsOf} from './shot-clients.js';
 import {majorityOf} from './shot-majority.js';
@@ -58,6 +59,7 @@ function withDeciding(shelves, named) {
 const withoutConclusions = shelves => ({
   ...mapCells(shelves, ({decides, note, verdict, ...cell}) => cell),
   committed: undefined,
+  fates: withheld(shelves.fates),
   imbalance: undefined,
   waits: undefined,
 });
@@ -80,10 +82,10 @@ function cutWithin(cut, sides) {
 /** @param {Scene} scene @returns {Shot} */
 export function shotOf(scene) {
   const {lens, view, picture, isBroken} = scene;
-  const {servers: held, ...shelves} = shelvesOf(scene);
+  const {servers: held, fates, ...shelves} = shelvesOf(scene);
   const present = serversOf(view, lens).filter(id => !scene.absent?.includes(id));
   const servers = present.map(id => serverOf(scene, id, held[id] ?? {cells: [], role: []}));
-  const clients = clientsOf(scene);
+  const clients = clientsOf(scene, {fates, imbalance: shelves.imbalance});
   const isDrawn = (/** @type {string} */ id) => [...servers, ...clients].some(it => it.id === id);
   const groups = sidesOf(view, view.network.groups).map(side => side.filter(isDrawn));
   const sides = groups.filter(side => side.length);

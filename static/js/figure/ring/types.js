@@ -22,8 +22,11 @@
 /**
  * @typedef {object} Client
  * @property {string} id
- * @property {Phrase} request what it has asked for, or its name
- * @property {Phrase} answer empty if it has not asked
+ * @property {string} name as sentences call it
+ * @property {Phrase} request what it has asked for, or empty
+ * @property {Phrase} answer what it has heard, and what has become of its request. Empty if it has not asked
+ * @property {{request: Phrase[], answer: Phrase[]}} shorter other wordings of both, the longest first
+ * @property {import('../../lenses/shared/shelf-types.js').Fate} [fate]
  * @property {import('../faces.js').Mood} mood
  * @property {boolean} isSubject
  * @property {string} said all of it in words, for a screen reader
@@ -43,7 +46,7 @@
  * @typedef {object} Shot
  * @property {'ring'|'lined'} picture the one that is asked for. The layout lines the servers up anyway if a ring has no room
  * @property {Server[]} servers
- * @property {Client[]} clients at most two
+ * @property {Client[]} clients those of the cast that are present
  * @property {Seating} seating
  * @property {Omit<Shelves, 'servers'>} shelves what all shelves have in common
  * @property {Majority|null} majority

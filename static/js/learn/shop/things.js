@@ -11,7 +11,7 @@ export const TYPE = 19;
 export const COIN_HEIGHT = 13;
 
 /** The colour of somebody's coat, letters and slips. @param {string} id */
-export const colourOf = id => (hasFace(id) ? id : id ? `passer-${lookOf(id)}` : 'append');
+export const colourOf = id => (hasFace(id) ? id : id ? `passer-${lookOf(id) % 2}` : 'append');
 
 /** Centred text, which gets smaller if it is wider than `room`. @param {number} x @param {number} y @param {string} words */
 export function label(x, y, words, colour = 'ink', size = TYPE, room = Infinity) {

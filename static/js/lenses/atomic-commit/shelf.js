@@ -4,6 +4,7 @@
 import {Scene} from '../shared/scene.js';
 import {booksOf} from './accounts.js';
 import {causeOfOutcome, countOf} from './causes.js';
+import {transferFates} from './fates.js';
 import {Transaction, outcomeIn, transactionAtStake, transactionNames} from './transaction.js';
 
 /** @import {Fields} from '../../types.js' */
@@ -41,12 +42,13 @@ export function shelves(moment, plot) {
     return id === tx.coordinator ? coordinatorShelf(tx, kinds) : participantShelf(tx, id, kinds, accounts);
   };
   const imbalance = moment.i18n.t(`board.money.${missing > 0 ? 'lost' : 'extra'}`, {amount: Math.abs(missing)});
-  return {
+  const shown = {
     servers: Object.fromEntries(moment.members.map(id => [id, shelfOf(id)])),
     hasLabels: true,
     ...(missing !== 0 && {imbalance: {text: imbalance}}),
     waits: [...inDoubt(tx), ...behindLocks(tx)],
   };
+  return {...shown, fates: transferFates(moment, logs, shown)};
 }
 
 /** Returns the name of the transaction that the shelves show. A transaction that had ended before the latest action is not

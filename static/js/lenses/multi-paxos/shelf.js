@@ -2,6 +2,7 @@
  * server, and the ballot that the server has promised. */
 
 import {compare} from '../shared/ballot-order.js';
+import {logFates} from '../shared/leaders/fates.js';
 import {LogShelves, logCargo, rolePhrase} from '../shared/leaders/shelves.js';
 import {shortText} from '../values.js';
 import {SLOTS} from './log.js';
@@ -39,7 +40,10 @@ const MULTI_PAXOS = {
 };
 
 /** @param {Moment} moment @param {Plot} plot */
-export const shelves = (moment, plot) => new LogShelves(moment, plot, MULTI_PAXOS).shelves();
+export const shelves = (moment, plot) => ({
+  ...new LogShelves(moment, plot, MULTI_PAXOS).shelves(),
+  fates: logFates(SLOTS, moment, plot),
+});
 
 /** Returns the cell that is drawn on a message in flight: the value of an Accept, an accepted value that a Promise reports,
  * or a chosen value in a Learn. Other messages get null.

@@ -6,6 +6,7 @@ import {Scene} from '../shared/scene.js';
 import {shortText} from '../values.js';
 import {pollsOf, presentDecree} from './ballots.js';
 import {outbidding, refusers} from './causes.js';
+import {proposalFates} from './fates.js';
 import {acceptorsOf} from './situations.js';
 import {toneOf} from './tones.js';
 import {reporters} from './wishes.js';
@@ -31,7 +32,8 @@ export function shelves(moment, plot) {
   if (cell) cell.verdict = moment.i18n.t('board.paxos.chosen.short');
   // Name the instance. Otherwise a later instance's value would seem to replace a value that is already chosen.
   const remark = instance.decree ? moment.i18n.t('board.paxos.decree', {decree: instance.decree + 1}) : undefined;
-  return {servers, hasLabels: true, remark, comparison: outbidding(moment, plot)};
+  const fates = proposalFates(moment, servers, Boolean(decided && !instance.wasOver(decided.ballot)));
+  return {servers, hasLabels: true, remark, fates, comparison: outbidding(moment, plot)};
 }
 
 /** Returns the cell that is drawn on an Accept in flight, with its ballot and value. Other messages get null.

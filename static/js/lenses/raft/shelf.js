@@ -1,6 +1,7 @@
 /** Builds the shelves (the cells drawn beside each server) for Raft. They show the entries at the same three indices of
  * every server's log. */
 
+import {logFates} from '../shared/leaders/fates.js';
 import {LogShelves, logCargo, rolePhrase} from '../shared/leaders/shelves.js';
 import {withCauses} from './causes.js';
 import {RAFT_LOG} from './log.js';
@@ -38,7 +39,10 @@ const RAFT = {
 };
 
 /** @param {Moment} moment @param {Plot} plot */
-export const shelves = (moment, plot) => withCauses(new LogShelves(moment, plot, RAFT).shelves(), moment, plot);
+export const shelves = (moment, plot) => ({
+  ...withCauses(new LogShelves(moment, plot, RAFT).shelves(), moment, plot),
+  fates: logFates(RAFT_LOG, moment, plot),
+});
 
 /** @param {Message} message @param {Shelves} shown @param {Moment} moment */
 export function cargo(message, shown, moment) {

@@ -48,6 +48,11 @@
  * progress, or `missing` because it left the other account and never arrived.
  * @typedef {'owned'|'locked'|'due'|'missing'} Coin */
 
+/** What has become of a client's latest request, beyond what the client has been told. A `doomed` write can never commit, but a
+ * running server still has it. A `split` transfer has caused the `imbalance`. A request is `unanswered` if no answer can come.
+ * @typedef {'lost'|'discarded'|'doomed'|'committed'|'aborted'|'split'|'stale'|'in-doubt'|'blocked'|'chosen'|'unchosen'
+ *   |'unanswered'} Fate */
+
 /**
  * @typedef {object} Shelves
  * @property {Record<string, Shelf>} servers
@@ -56,6 +61,7 @@
  * @property {string[]} [columns] the titles over the whole logs, such as their indices
  * @property {string} [committed] the word for the line that follows each whole log's last committed entry
  * @property {{text: string}} [imbalance] money that is in no account, or in both, such as “1000 lost”
+ * @property {Record<string, Fate|undefined>} [fates] by client. They show on the clients' faces
  * @property {string} [remark] one line about the whole cluster, such as “2 of 5 voters up”
  * @property {{from: string, to: string, words?: string}[]} [waits] each node or client `from` that is blocked until `to`
  *   acts. A dotted line joins the two

@@ -1,6 +1,7 @@
 /** Builds the shelves (the cells drawn beside each server) for ZAB. They show the same three positions of every
  * log, except during an election (election-shelf.js). */
 
+import {logFates} from '../shared/leaders/fates.js';
 import {LogShelves, logCargo, rolePhrase} from '../shared/leaders/shelves.js';
 import {zxidText} from '../shared/zxids.js';
 import {electionShelves, isElection, latecomerShelves, shownVoteFor} from './election-shelf.js';
@@ -101,7 +102,10 @@ function remarkOf(story) {
 }
 
 /** @param {Moment} moment @param {Plot} plot @returns {Shelves} */
-export function shelves(moment, plot) {
+export const shelves = (moment, plot) => ({...heldBy(moment, plot), fates: logFates(ZAB_LOG, moment, plot)});
+
+/** @param {Moment} moment @param {Plot} plot @returns {Shelves} */
+function heldBy(moment, plot) {
   const story = new LogShelves(moment, plot, ZAB);
   const shown = isElection(story) ? electionShelves(story) : (latecomerShelves(story) ?? logShelves(story));
   return {...shown, remark: remarkOf(story), ...(story.told.length > 0 && {chatter: 'Notification'})};
