@@ -90,6 +90,16 @@ function ofElection({cells: [zxid, myid, vote]}, id, pic) {
   });
 }
 
+/** With empty logs, the shelves show why a larger myid does not lead. */
+function ofLatecomers({cells: [myid, leader]}, id, pic) {
+  const s = pic.state(id);
+  return broken(`${id}'s myid`, {
+    'its log is empty': !s.log.length,
+    'it has its myid and its leader': myid.text === id.slice(1) && leader.text === ((!isDown(pic, id) && s.leaderId) || ''),
+    'a latecomer has a larger one than its leader': !myid.note || Number(myid.text) > Number(s.leaderId.slice(1)),
+  });
+}
+
 function ofStanding({role, hasCrown = false, votes = 0}, id, pic) {
   if (isDown(pic, id)) return broken(id, {'a crashed server has no role': !role.length && !hasCrown && !votes});
   const s = pic.state(id);
@@ -132,6 +142,7 @@ export function untrue(shelves, pic, {past, cargoes}) {
   const all = Object.entries(shelves.servers);
   const keys = all.map(([, {cells}]) => cells.map(({key}) => key).join());
   const isElection = keys[0] === 'zxid,myid,vote';
+  if (keys[0] === 'myid,leader') return all.flatMap(([id, shelf]) => [...ofStanding(shelf, id, pic), ...ofLatecomers(shelf, id, pic)]);
   const ofLog = (shelf, id) => [
     ...[...shelf.cells, ...shelf.log].flatMap(cell => ofCell(cell, id, pic, past)),
     ...(isZab(pic) ? ofZabOrder(shelf, id, pic) : []),

@@ -66,6 +66,17 @@ def test_what_follows_a_loss_is_told(browser, service, type, receiver, beat):
     assert beat in it.beats
 
 
+@pytest.mark.parametrize(
+    ("type", "link", "way"),
+    sampled([("Commit", "n5 n2", "commit"), ("Proposal", "n5 n2", "diff"), ("Ack", "n2 n5", "level")], 1),
+)
+def test_a_zab_follower_that_misses_a_message_rejoins(browser, type, link, way):
+    it = asking(browser, "zookeeper", type)
+    it.lose(type, link)
+    it.finish()
+    assert f"beat.zab.rejoins.{way}" in it.beats
+
+
 def test_a_proposal_that_stalls_a_majority_ends_with_its_fate(browser):
     it = asking(browser, "zookeeper", "Proposal")
     it.lose("Proposal", "n1", "n2", "n3")

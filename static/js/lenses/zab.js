@@ -100,6 +100,9 @@ export default base => ({
     const reply = m.type === 'ClientReply';
     return {...base.message(m), tag, color, reply, small: m.type === 'Ping'};
   },
+  /** A follower acknowledges UPTODATE, but its leader has counted it already. */
+  isIdle: (m, {why}) =>
+    m.type === 'Ack' && m.fields.zxid % COUNTERS === 0 && why.some(([rule]) => rule === 'up-to-date'),
   messageKey(m) {
     if (m.type === 'Notification')
       return m.fields.leader

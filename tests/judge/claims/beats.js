@@ -39,10 +39,24 @@ const getsVotes = ({node}, pic, {began}) => ({
 });
 const byBallot = ({ballot: a}, {ballot: b}) => a.round - b.round || a.node.localeCompare(b.node);
 const highestReport = s => Object.values(s.promises ?? {}).filter(Boolean).sort(byBallot).at(-1);
-const movesVote = reason => ({node, leader}, _, past, {message}) => {
+const movesVote = reason => ({node, leader}, pic, past) => {
   const {currentEpoch, lastProcessed, vote} = past.began.state(node);
   const decisive = vote.peerEpoch > currentEpoch ? 'epoch' : vote.zxid > lastProcessed ? 'zxid' : 'id';
-  return {'a vote has moved': past.sent(m => m.id === message && m.src === node && m.fields.leader === leader), 'that has decided': decisive === reason};
+  return {
+    'a vote has moved': vote.leader === leader && past.before().state(node).vote?.leader !== leader,
+    'it still votes so': !pic.runs(node) || pic.state(node).vote.leader === leader,
+    'that has decided': decisive === reason,
+  };
+};
+/** A follower has been synchronised by this rule, which `isSo` checks further. */
+const rejoins = (rule, isSo) => ({node, leader, zxid}, _, past) => {
+  const offer = past.applied(rule).findLast(it => it.node === leader && it.learner === node);
+  const s = past.began.state(node);
+  return {
+    'it serves under that leader': s.phase === 'broadcast' && s.leaderId === leader,
+    'that was sent': Boolean(offer) && Number(offer.zxid) === zxidOf(zxid) && isSo(offer),
+    'it has committed that': s.committed >= zxidOf(zxid) || zxid.endsWith('.0'),
+  };
 };
 const proposes = ({leader, zxid}, pic, past) => ({'it has proposed that zxid': past.sent(m => m.src === leader && m.type === 'Proposal' && m.fields.txn.zxid === zxidOf(zxid)), 'it leads': leads(pic, leader)});
 const calls = ({client, server}, pic, past, {message}) => ({
@@ -230,7 +244,7 @@ export const BEATS = {
   'multi-paxos.accepts': (...all) => BEATS.confirmations(...all),
   'multi-paxos.asks': ({node, ballot}, pic) => ({'that is its ballot': equal(pic.state(node).ballot, ballot), 'it does not lead yet': !leads(pic, node)}),
   promises: ({ballot}, _, past) => ({'one has promised': past.sent(m => m.type === 'Promise' && equal(m.fields.ballot, ballot))}),
-  'zab.looks': ({node}, pic, past) => ({'it has voted for itself': past.sent(m => m.src === node && m.fields.leader === node), 'no election is over': !pic.running.some(({id, s}) => s.role === 'leading' && s.phase === 'broadcast' && pic.near(id).includes(node) && s.currentEpoch > past.began.state(node).currentEpoch && !leads(past.before(), id))}),
+  'zab.looks': ({node}, pic, past) => ({'it votes for itself': !pic.runs(node) || pic.state(node).vote?.leader === node, 'no election is over': !pic.running.some(({id, s}) => s.role === 'leading' && s.phase === 'broadcast' && pic.near(id).includes(node) && s.currentEpoch > past.began.state(node).currentEpoch && !leads(past.before(), id))}),
   'zab.only': ({node, zxid, src}, pic) => ({'no other follower has it': pic.servers.every(id => src.includes(id) || pic.state(id).log.some(txn => txn.zxid === zxidOf(zxid)) === (id === node))}),
   'zab.deserted': ({leader, nodes}, _, {began}) => ({'none follows it': nodes.every(id => began.state(id).leaderId !== leader)}),
   'zab.gaps': ({leader, nodes}, _, {began}) => ({'packets wait at one end': nodes.every(id => [began.state(id).links[leader], began.state(leader).links[id]].some(link => link?.held.length))}),
@@ -247,6 +261,11 @@ export const BEATS = {
     'both have synchronised in an epoch without writes': [p.node, p.leader].map(id => past.began.state(id)).every((s, _, [{currentEpoch}]) => s.currentEpoch === currentEpoch && !s.log.some(({zxid}) => zxid > currentEpoch * 2 ** 32)),
   }),
   'zab.better.epoch': movesVote('epoch'),
+  'zab.gives-up': ({node, leader}, _, past) => ({'its leader has been silent': past.applied('leader-silent').some(it => it.node === node && it.leader === leader)}),
+  'zab.rejoins.diff': rejoins('send-diff', ({count}) => count > 0),
+  'zab.rejoins.snap': rejoins('send-snap', () => true),
+  'zab.rejoins.commit': rejoins('send-diff', ({count}) => count === 0),
+  'zab.rejoins.level': rejoins('send-diff', ({count}) => count === 0),
   'zab.acks': ({zxid}, pic, past) => ({'one has logged it, and answered': past.sent(m => m.type === 'Ack' && m.fields.zxid === zxidOf(zxid) && past.began.state(m.src).log.some(txn => txn.zxid === m.fields.zxid))}),
   'zab.syncs': ({leader, epoch}, pic, {began}) => ({'that is its epoch': pic.state(leader).acceptedEpoch === epoch, 'it sends before it serves': began.state(leader).role === 'leading' && began.state(leader).phase !== 'broadcast'}),
   'elected.raft': elected,

@@ -2,6 +2,7 @@
 
 import {share} from '../../core/reduce.js';
 import {Moment} from '../../lenses/shared/boards/moment.js';
+import {withoutChatter} from './chatter.js';
 import {timingOf, tripsOf} from './flights-chosen.js';
 import {atFreePlaces} from './flights-resting.js';
 import {eased, reachedAt} from './flights-way.js';
@@ -68,7 +69,9 @@ export function airOf(ctx, shown, shot, layout, hovered = 0) {
   const isStill = timing.state !== 'flying' || Boolean(ctx.playhead?.reduced());
   // The messages that the sentence describes come first, so that they have priority for showing their log entry and for
   // a free position.
-  const ranked = [...trips].sort((a, b) => Number(b.role === 'told') - Number(a.role === 'told'));
+  const isByHand = timing.state === 'arranging' || view.network.manual;
+  const few = isByHand ? trips : withoutChatter(trips, worded, shot.shelves, view);
+  const ranked = few.toSorted((a, b) => Number(b.role === 'told') - Number(a.role === 'told'));
   const all = ranked.flatMap(trip => {
     const flight = flightOf(ctx, trip, view, layout, cargoOf(trip));
     if (!flight) return [];

@@ -2,6 +2,7 @@
 
 import {clientLabel} from './client-label.js';
 import {bandOutline} from './band.js';
+import {comparisonLabels} from './comparison.js';
 import {along, boxAround, centroid, grown, isInside, sampled} from './geometry.js';
 import {at, coin} from './marks.js';
 import {around, placeLabels} from './placing.js';
@@ -146,6 +147,7 @@ function findLabels(shot, layout) {
   const crosses = crossBoxes(shot, layout);
   const free = placeLabels(
     [
+      ...comparisonLabels(shot, layout),
       ...(majority ? [majorityLabel(majority, layout)] : []),
       ...imbalanceLabels(shot, layout),
       ...clusterLabels(shot, layout),

@@ -2,6 +2,7 @@
 
 import {HEAD_RADIUS, head} from '../faces.js';
 import {bandShape} from './band.js';
+import {comparisonArrow} from './comparison.js';
 import {discShape, haloShape} from './disc.js';
 import {along, part, pathBehind} from './geometry.js';
 import {labelsOf} from './labels.js';
@@ -76,6 +77,7 @@ function lines(shot, layout) {
     ...walls.map((wall, i) => stroke(pathBehind(wall, words), 'bad', 0.09 * sizes.disc, {key: `wall ${i}`, ...dashes})),
     ...unwalledCuts(shot).flatMap(link => cutLink(link, layout, words)),
     ...waits,
+    ...comparisonArrow(shot, layout, words),
   ]);
 }
 

@@ -20,7 +20,7 @@ function holderLines(servers, i18n) {
 }
 
 /** @param {Shot} shot @param {I18n} i18n @returns {string[]} */
-export function shotInWords({servers, clients, majority, shelves: {imbalance, remark, waits = []}}, i18n) {
+export function shotInWords({servers, clients, majority, shelves: {imbalance, remark, comparison, waits = []}}, i18n) {
   const verdicts = servers.flatMap(({id, shelf}) =>
     shelf.cells.flatMap(({text, note, verdict, discarded}) => [
       ...(note || verdict ? [`${id}: ${[text, verdict, note].filter(Boolean).join(', ')}`] : []),
@@ -33,6 +33,7 @@ export function shotInWords({servers, clients, majority, shelves: {imbalance, re
     ...(majority ? [`${majority.members.join(', ')}: ${majority.count} ${majority.words}`] : []),
     ...(imbalance ? [imbalance.text] : []),
     ...(remark ? [remark] : []),
+    ...(comparison ? [`${comparison.from} → ${comparison.to}: ${comparison.words}`] : []),
     ...waits.flatMap(({from, to, words}) => (words ? [`${from} → ${to}: ${words}`] : [])),
     ...clients.flatMap(({answer, said}) => (answer.length ? [said] : [])),
   ];

@@ -62,6 +62,7 @@ const withoutConclusions = shelves => ({
   fates: withheld(shelves.fates),
   imbalance: undefined,
   waits: undefined,
+  comparison: undefined,
 });
 
 /** @param {Scene} scene @returns {Shelves} */

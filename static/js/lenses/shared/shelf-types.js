@@ -63,6 +63,9 @@
  * @property {{text: string}} [imbalance] money that is in no account, or in both, such as “1000 lost”
  * @property {Record<string, Fate|undefined>} [fates] by client. They show on the clients' faces
  * @property {string} [remark] one line about the whole cluster, such as “2 of 5 voters up”
+ * @property {{from: string, to: string, words: string}} [comparison] the comparison that decides, such as “zxid 1.7 > 1.6”. An
+ *   arrow leads from the server that wins it to the other
+ * @property {string} [chatter] a type of message that all servers send to all others. Only a sentence's own wave of it is drawn
  * @property {{from: string, to: string, words?: string}[]} [waits] each node or client `from` that is blocked until `to`
  *   acts. A dotted line joins the two
  */
