@@ -5,7 +5,6 @@ import {test} from 'node:test';
 
 import multiPaxos from '../../static/js/lenses/multi-paxos.js';
 import raft from '../../static/js/lenses/raft.js';
-import {linedPositions, shelfPositions} from '../../static/js/lenses/shared/leaders/positions.js';
 import {NO_PLOT, eachShelf, lensOf, momentOf, textOf, viewOf} from './hand-made.js';
 
 const RAFT = lensOf('raft', raft, {groups: [['', ['role', 'currentTerm']]]});
@@ -88,7 +87,8 @@ test('a snapshot stands for its entries, and a log that ends before the shelf sa
 /** n1 has stored B, and crashes. */
 function afterCrash(before, states) {
   const opening = viewOf(RAFT, before);
-  const shown = shelves(states, {down: ['n1']}, {opening, named: {place: 2}});
+  const colours = {ofWrite: ({value}) => ({2: 'stake', 3: 'purple'})[value]};
+  const shown = shelves(states, {down: ['n1']}, {opening, colours, named: {place: 2}});
   return eachShelf(shown, ({cells: [, {key, foot, ...cell}]}) => cell);
 }
 
@@ -122,6 +122,7 @@ test('an overwritten entry is discarded, and lost once another is committed in i
     {...rival, note: 'shelf.lacked(x=2)'},
   ]);
   assert.equal(cells(2)[1].discarded.why, 'shelf.lost');
+  assert.deepEqual(cells(2)[2], {...rival, look: 'solid', note: 'shelf.lacked(x=2)'});
 });
 
 test('only the cells that a sentence points at are outlined', () => {
@@ -140,30 +141,6 @@ test('an AppendEntries carries the newest of its entries that the sender still h
     [carried(0, [A, B]), carried(2, [C]), carried(2, [B]), carried(3, [])],
     ['x=2', 'x=3', undefined, undefined],
   );
-});
-
-test('the shelves end where the story will, unless a sentence points elsewhere', () => {
-  for (const [change, positions] of [
-    [{opening: 0, present: 0, highest: 0}, [1, 2, 3]],
-    [{}, [4, 5, 6]],
-    [{highest: 7}, [5, 6, 7]],
-    [{highest: 9}, [5, 6, 7]],
-    [{highest: 9, present: 8}, [6, 7, 8]],
-    [{stake: 5}, [3, 4, 5]],
-    [{stake: 6}, [4, 5, 6]],
-    [{stake: 2}, [2, 3, 4]],
-    [{pointed: [2]}, [2, 3, 4]],
-    [{pointed: [2, 4]}, [2, 3, 4]],
-    [{pointed: [1, 4]}, [4, 5, 6]],
-    [{pointed: [9]}, [7, 8, 9]],
-  ])
-    assert.deepEqual(
-      shelfPositions({opening: 5, present: 5, highest: 5, stake: 0, pointed: [], ...change}),
-      positions,
-      JSON.stringify(change),
-    );
-  assert.deepEqual(linedPositions([2, 3, 4], 12), [2, 3, 4, 9, 10, 11, 12]);
-  assert.deepEqual(linedPositions([3, 4, 5], 4), [1, 2, 3, 4, 5]);
 });
 
 const MULTI = lensOf('multi-paxos', multiPaxos, {groups: [['', ['role', 'promised']]]});

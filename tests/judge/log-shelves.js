@@ -50,23 +50,31 @@ function ofCell(cell, id, pic, past) {
     'without an entry it is empty, or a hole': entry.text || isSnapshot || cell.look === 'empty' || cell.text === 'hole',
     'it is filled if the server knows of the commit': !entry.text || isDown(pic, id) || isFilled(cell) === entry.isKnown,
     'on a crashed server, only a committed entry is filled': !entry.text || !isFilled(cell) || [pic, ...past].some(isKnownBy),
-    'only the entry at stake is solid': cell.look !== 'solid' || cell.tone === 'stake',
+    'only a value at stake is solid': cell.look !== 'solid' || ['stake', 'purple', 'blue'].includes(cell.tone),
     'its era is true': !era || era === entry.era,
     'a verdict is on a server that knows of the commit': !cell.verdict || (!isDown(pic, id) && (entry.isKnown || isSnapshot)),
     'what is struck out was there, and is gone': !gone || (past.some(had) && isReplaced()),
-    'a new leader had it': cell.note !== 'had it' || (isElected(pic.state(id)) && cell.decides && cell.tone === 'stake'),
+    'a new leader had it': cell.note !== 'had it' || (isElected(pic.state(id)) && cell.decides && Boolean(entry.text)),
     'in Raft, it is of an earlier term': cell.note !== 'had it' || !(entry.term >= pic.state(id).currentTerm),
-    'a new leader lacked it': !cell.note?.startsWith('lacked') || (isElected(pic.state(id)) && cell.tone !== 'stake'),
+    'a new leader lacked it': !cell.note?.startsWith('lacked') || (isElected(pic.state(id)) && !cell.decides),
     'a promise has reported it': cell.note !== 'reported it' || pic.all.some(({s}) => s.promises?.[id]?.[cell.key]),
   });
 }
 
-/** A shelf has neighbouring entries of the log, and empty cells only after its end. */
+/** A shelf has neighbouring entries of the log except across a fold, and empty cells only after its end. */
 function ofZabOrder({cells}, id, pic) {
   const names = pic.state(id).log.map(({zxid}) => zxidText(zxid));
   const places = cells.map(({text}) => names.indexOf(text));
   const next = i => (places[i] + 1 < names.length ? places[i] + 1 : -1);
-  return broken(`${id}'s shelf`, {'it is a part of the log': places.every((place, i) => !i || places[i - 1] < 0 || place === next(i - 1))});
+  return broken(`${id}'s shelf`, {'it is a part of the log': places.every((place, i) => !i || cells[i].isAfterFold || places[i - 1] < 0 || place === next(i - 1))});
+}
+
+/** Whether a server's log goes on after the last cell. */
+function isBeyond(pic, id, cells) {
+  const s = pic.state(id);
+  const {key, text} = cells.at(-1);
+  if (!isZab(pic)) return Boolean(PLACES[pic.lens.service](s, {key: Number(key) + 1}).text);
+  return s.log.slice(0, -1).some(({zxid}) => zxidText(zxid) === text);
 }
 
 /** What a server would vote with. */
@@ -148,6 +156,8 @@ export function untrue(shelves, pic, {past, cargoes}) {
     ...(isZab(pic) ? ofZabOrder(shelf, id, pic) : []),
     ...broken(`${id}'s shelf`, {
       'it is a part of its whole log': shelf.cells.every(({key, text}) => shelf.log.some(it => it.key === key && it.text === text)),
+      'a fold is marked': [shelf.cells, shelf.log].every(row => row.every((it, i) => Boolean(it.isAfterFold) === it.key - row[i - 1]?.key > 1)),
+      'its newest entry is not beyond the cells': !isBeyond(pic, id, shelf.cells),
       'if it is empty, it says where the log ends': !shelves.hasEarlier || shelf.cells.some(it => it.text || it.foot || it.note || it.discarded),
     }),
   ];

@@ -8,6 +8,7 @@ import {readFileSync} from 'node:fs';
 import {decodeEvent, reduce} from '../../static/js/core/reduce.js';
 import {countWhile} from '../../static/js/core/sorted.js';
 import {Moment} from '../../static/js/lenses/shared/boards/moment.js';
+import {logColours} from '../../static/js/lenses/shared/leaders/colours.js';
 import {broken} from './judge.js';
 import {Picture} from './picture.js';
 import {Clock, makeContext} from './theatre.js';
@@ -52,11 +53,15 @@ const [untrue, seen] = [[], new Set()];
 for (const views of storiesOf(events, given.view)) {
   const [opening, ending] = [views[0], views.at(-1)];
   const told = [];
+  const sends = events.filter(it => it.kind === 'send' && it.service === lens.client && it.time >= opening.time && it.seq <= ending.seq);
+  const viewAt = seq => views.find(view => view.seq >= seq);
+  const colours = lens.hasLogShelves ? logColours(new Moment(opening, lens, opening.time, i18n, trace), sends, viewAt) : undefined;
+  const outline = {opening, rests: [{view: ending, named: {}, pointed: []}], spare: 1};
   views.forEach((view, i) => {
     if (!i || view.time >= told.at(-1).narration.from + BEAT_US)
       told.push({narration: {from: view.time, key: '', params: {}, subject: []}, before: views[i - 1] ?? opening});
     const moment = new Moment(view, lens, view.time, i18n, trace);
-    const shelves = lens.shelves(moment, {named: {}, opening, ending, told: [...told]});
+    const shelves = lens.shelves(moment, {named: {}, opening, ending, colours, outline, told: [...told]});
     const cargoes = moment.flying.map(message => ({message, cargo: lens.cargo?.(message, shelves, moment) ?? null}));
     const pic = new Picture(view, lens);
     if (given.bug) BUGS[given.bug](shelves, pic, cargoes);

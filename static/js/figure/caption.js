@@ -3,6 +3,7 @@
 import {wantsDetails} from './choice.js';
 import {button, h, hide, replace, text} from '../core/dom.js';
 import {textOf} from './narrator/speech.js';
+import {coloursOf} from './value-colours.js';
 import {colouredWords} from './stage/wording.js';
 
 /** @typedef {import('../types.js').Ctx} Ctx */
@@ -23,6 +24,7 @@ export class Caption {
     root.append(this.words, this.plain, this.foot);
     /** @type {{draw: () => boolean}|undefined} */ this.trail = undefined;
     /** What is drawn. @type {Speech|null} */ this.speech = null;
+    /** @type {ReturnType<typeof coloursOf>} */ this.colours = undefined;
   }
 
   /** @param {import('../types.js').Shown} shown @param {import('../core/playhead.js').Changed} changed */
@@ -30,14 +32,27 @@ export class Caption {
     if (!shown.view) return;
     const speech = this.narrator.speechOf(this.ctx.lens.service);
     if (changed.size) this.fit();
-    if (speech !== this.speech) this.drawSpeech(speech);
+    // A follower may get a write only after the sentence that names it.
+    const hasNewColours = () => String(this.coloursIn(speech)?.names) !== String(this.colours?.names);
+    if (speech !== this.speech || ((changed.events || changed.all) && hasNewColours())) this.drawSpeech(speech);
     this.drawFoot(speech);
   }
 
   /** @param {Speech} speech */
+  lensOf({service}) {
+    return service === undefined ? this.ctx.lens : this.ctx.lenses.of(service);
+  }
+
+  /** @param {Speech} speech */
+  coloursIn(speech) {
+    return coloursOf(this.ctx, this.ctx.playhead.shown.view, this.lensOf(speech));
+  }
+
+  /** @param {Speech} speech */
   drawSpeech(speech) {
-    const {parts, brief, source, service} = (this.speech = speech);
-    const lens = service === undefined ? this.ctx.lens : this.ctx.lenses.of(service);
+    const {parts, brief, source} = (this.speech = speech);
+    const lens = this.lensOf(speech);
+    this.colours = this.coloursIn(speech);
     this.write(parts, lens);
     if (brief && this.words.classList.contains('long')) this.write(brief, lens);
     text(this.plain, textOf(parts));
@@ -55,7 +70,8 @@ export class Caption {
   /** @param {Speech['parts']} parts @param {Ctx['lens']} lens */
   write(parts, lens) {
     const before = this.words.firstChild;
-    replace(this.words, `${lens.service} ${JSON.stringify(parts)}`, () => colouredWords(parts, lens));
+    const key = JSON.stringify([lens.service, parts, this.colours?.names]);
+    replace(this.words, key, () => colouredWords(parts, lens, this.colours));
     if (this.words.firstChild !== before) this.fit();
   }
 

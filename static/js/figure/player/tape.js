@@ -166,8 +166,16 @@ export function stepsFrom(steps, from, to) {
 /** @param {string} name @param {{en: string, zh: string}} title @param {Recording} run @param {Step[]} steps @returns {Tape} */
 export function lessonTape(name, title, run, steps) {
   const address = `/lessons/${encodeURIComponent(name)}#${steps[0].id}`;
-  const shown = {...stretch(run, steps[0].start, lastRest(steps[steps.length - 1])), speed: steps[0].speed};
-  return {quorumscope: VERSION, title, run: shown, lines: linesOfLesson(steps), how: {act: address}};
+  // The earlier steps' events stay, because they decide the colours of values.
+  const shown = {...stretch(run, run.view, lastRest(steps[steps.length - 1])), speed: steps[0].speed};
+  return {
+    quorumscope: VERSION,
+    title,
+    run: shown,
+    start: steps[0].start,
+    lines: linesOfLesson(steps),
+    how: {act: address},
+  };
 }
 
 /** A challenge, as a friend is sent it: how it begins, and how it goes on while nobody does anything. @param {string} name

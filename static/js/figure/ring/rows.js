@@ -22,15 +22,26 @@ export const wholeCells = ({log, cells}) => log ?? cells;
 export const fullest = ({servers}) =>
   servers.reduce((most, it) => (wholeCells(it.shelf).length > wholeCells(most.shelf).length ? it : most));
 
-/** Returns the range of log positions that fit in the width `room`. It ends at the newest position, unless that would hide the
- * first of `shelf.cells`, the entries that the ring shows. @param {Shelf} shelf @param {number} room @param {Sizes} sizes */
-function visibleRange(shelf, room, sizes) {
+/** Whether entries are left out between two cells that are drawn side by side. @param {Cell} before @param {Cell} cell
+ * @param {Cell[]} all the row's cells, drawn or not */
+export const isFolded = (before, cell, all) => Boolean(cell.isAfterFold) || all[all.indexOf(cell) - 1] !== before;
+
+/** Returns the indices of the columns that fit in the width `room`: those that the ring shows, and then the newest others.
+ * @param {Shelf} shelf @param {number} room @param {Sizes} sizes */
+function visibleColumns(shelf, room, sizes) {
   const cells = wholeCells(shelf);
-  const count = Math.min(cells.length, Math.floor(room / (NARROWEST_COLUMN * sizes.columnWidth)));
-  const onShelf = cells.findIndex(({key}) => key === shelf.cells[0]?.key);
-  const from = Math.min(cells.length - count, onShelf < 0 ? Infinity : onShelf);
-  return {from, to: from + count};
+  const indices = [...cells.keys()];
+  const onShelf = indices.filter(i => shelf.cells.some(({key}) => key === cells[i].key));
+  const ranked = new Set([...onShelf, ...indices.slice(onShelf.at(-1)), ...indices.toReversed()]);
+  const count = Math.floor(room / (NARROWEST_COLUMN * sizes.columnWidth));
+  return [...ranked].slice(0, count).sort((a, b) => a - b);
 }
+
+/** Returns the cells of a row at these indices, marked where others are left out. @param {Cell[]} all @param {number[]} visible */
+const cellsAt = (all, visible) =>
+  all
+    .filter((_, i) => visible.includes(i))
+    .map((cell, i, drawn) => ({...cell, isAfterFold: i > 0 && isFolded(drawn[i - 1], cell, all)}));
 
 /** Returns which columns fit in the rows, and their left edge and total width.
  * @param {Shot} shot @param {number} width @param {Sizes} sizes @param {boolean} isPhone
@@ -40,12 +51,12 @@ function columnsOf({servers}, width, sizes, isPhone, hasRolesBeside) {
   const least = isPhone ? 2.9 * sizes.disc : 0.27 * width;
   const roles = hasRolesBeside ? (isPhone ? 1.1 : 1.3) * LEAST_ROLE_EM * sizes.roleType : 0;
   const room = width - least - roles - 5 * sizes.gap;
-  const range = visibleRange(shelf, room, sizes);
-  const indent = range.from > 0 ? ellipsisWidth(sizes) : 0;
-  const wanted = shelf.log ? Math.max(3, range.to - range.from) * sizes.columnWidth + indent : 1.15 * sizes.shelfWidth;
+  const visible = visibleColumns(shelf, room, sizes);
+  const indent = visible[0] > 0 ? ellipsisWidth(sizes) : 0;
+  const wanted = shelf.log ? Math.max(3, visible.length) * sizes.columnWidth + indent : 1.15 * sizes.shelfWidth;
   const shelfWidth = Math.min(room, wanted);
   const centred = (width - shelfWidth) / 2 + (isPhone ? -4 : 0.5) * sizes.disc;
-  return {range, indent, left: clamp(centred, least, least + room - shelfWidth), shelfWidth};
+  return {visible, indent, left: clamp(centred, least, least + room - shelfWidth), shelfWidth};
 }
 
 /** Returns the y of the first row and the distance between rows. Space is left above for the column titles and, on a phone, the
@@ -65,7 +76,7 @@ export function rowsLayout(shot, ordered, width, height) {
   const isPhone = name === 'phone';
   const {pitch, first} = heightsOf(shot, height, sizes, isPhone);
   const hasLineBetween = pitch - sizes.cellHeight - 2 * sizes.gap >= LINE_EM * sizes.roleType;
-  const {range, indent, left, shelfWidth} = columnsOf(shot, width, sizes, isPhone, !isPhone || !hasLineBetween);
+  const {visible, indent, left, shelfWidth} = columnsOf(shot, width, sizes, isPhone, !isPhone || !hasLineBetween);
   const r = Math.min(0.84 * sizes.disc, (hasLineBetween ? 0.32 : 0.38) * pitch);
   const x = left - r - 0.55 * sizes.disc;
   const hasOwnLabels = shot.shelves.hasLabels && fullest(shot).shelf.cells.length === 1;
@@ -79,7 +90,7 @@ export function rowsLayout(shot, ordered, width, height) {
     const card = {...grown(shelf, Math.min(sizes.gap, (pitch - sizes.cellHeight - label) / 4)), left: x};
     const own = wholeCells(server.shelf);
     const fitsColumns = own.length < columns.length && own.every(cell => columns.some(({key}) => key === cell.key));
-    const cells = placeCells((fitsColumns ? columns : own).slice(range.from, range.to), shelf, indent, sizes);
+    const cells = placeCells(cellsAt(fitsColumns ? columns : own, visible), shelf, indent, sizes);
     const beside = card.right + 3 * sizes.gap;
     /** @type {Seat['role']} */ const role =
       width - beside >= LEAST_ROLE_EM * sizes.roleType

@@ -1,9 +1,10 @@
 /** Draws a server's shelf: the row of cells that shows its state, with their labels. */
 
+import {VALUE_TONES} from '../../lenses/shared/leaders/colours.js';
 import {cellShapes} from './cell.js';
 import {boxAround, clamp} from './geometry.js';
 import {alarmClock, at, circle, group, rectangle, transform} from './marks.js';
-import {drawnCells, wholeCells} from './rows.js';
+import {drawnCells, isFolded, wholeCells} from './rows.js';
 import {ellipsisWidth, labelHeight} from './seats.js';
 import {fitted, REGULAR, SEMIBOLD, textShape, widthOf} from './text.js';
 
@@ -22,7 +23,8 @@ function labelRooms(cells, {cells: places, shelf}, {gap, leastType}) {
   const roomOf = (/** @type {Cell} */ {key}) => places[key].width + gap;
   const fits = (/** @type {Cell} */ cell) =>
     cells.length === 1 || !(Number(cell.key) > 0) || widthAt(cell) + gap <= roomOf(cell);
-  const long = cells.find(cell => cell.tone === 'stake' && !fits(cell));
+  const coloured = cells.filter(cell => VALUE_TONES.includes(cell.tone ?? 'ink') && !fits(cell));
+  const long = coloured.findLast(({look}) => look !== 'pale');
   if (!long) return Object.fromEntries(cells.filter(fits).map(cell => [cell.key, {dx: 0, room: roomOf(cell)}]));
   const room = Math.min(1.12 * widthAt(long), shelf.right - shelf.left);
   const {x} = places[long.key];
@@ -59,14 +61,23 @@ function outlinedCell(cell, width, sizes, isCrashed) {
   ];
 }
 
-/** Returns an ellipsis before a server's cells, which stands for earlier entries that are not drawn.
- * @param {Seat} seat @param {Sizes} sizes */
-function ellipsis({shelf}, sizes) {
+/** Returns an ellipsis, which stands for entries that are not drawn.
+ * @param {string} key @param {{x: number, y: number}} start its left end @param {Sizes} sizes */
+function ellipsis(key, start, sizes) {
   const width = ellipsisWidth(sizes);
   const dots = [0.14, 0.39, 0.64].map(share => circle(0.075 * width, 'solid tone-muted', {cx: share * width}));
-  const place = {x: shelf.left, y: shelf.bottom - sizes.cellHeight / 2};
-  return group({key: 'earlier', class: 'slides', transform: transform(place)}, dots);
+  return group({key, class: 'slides', 'data-fold': key, transform: transform(start)}, dots);
 }
+
+/** Returns an ellipsis before the first cell if entries are left out there, and one in each fold between two cells.
+ * @param {Cell[]} drawn @param {Cell[]} all @param {Seat} seat @param {boolean} hasEarlier @param {Sizes} sizes */
+const foldShapes = (drawn, all, seat, hasEarlier, sizes) =>
+  drawn.flatMap((cell, i) => {
+    const {x, y, width} = seat.cells[cell.key];
+    const start = {x: x - width / 2 - ellipsisWidth(sizes) + (i ? 0.12 * sizes.gap : 0), y};
+    if (!i) return hasEarlier ? [ellipsis('earlier', start, sizes)] : [];
+    return isFolded(drawn[i - 1], cell, all) ? [ellipsis(`after ${drawn[i - 1].key}`, start, sizes)] : [];
+  });
 
 /** @param {Server} server @param {Shot} shot @param {Layout} layout @returns {Shape[]} */
 export function shelfShapes(server, {shelves}, {seats, sizes, isLined}) {
@@ -74,7 +85,8 @@ export function shelfShapes(server, {shelves}, {seats, sizes, isLined}) {
   const cells = drawnCells(server.shelf, seat, isLined);
   const hasLabels = seat.shelf.bottom - seat.shelf.top > sizes.cellHeight + 1;
   const rooms = hasLabels ? labelRooms(cells, seat, sizes) : {};
-  const hasEarlier = isLined ? cells[0] !== wholeCells(server.shelf)[0] : shelves.hasEarlier;
+  const all = isLined ? wholeCells(server.shelf) : cells;
+  const hasEarlier = isLined ? cells[0] !== all[0] : Boolean(shelves.hasEarlier);
   const shapes = cells.map(cell => {
     const {x, y, width} = seat.cells[cell.key];
     const isCentred = hasLabels && cells.length === 1 && !cell.label;
@@ -94,5 +106,5 @@ export function shelfShapes(server, {shelves}, {seats, sizes, isLined}) {
       ],
     );
   });
-  return hasEarlier ? [ellipsis(seat, sizes), ...shapes] : shapes;
+  return [...foldShapes(cells, all, seat, hasEarlier, sizes), ...shapes];
 }

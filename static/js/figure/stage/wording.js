@@ -8,11 +8,13 @@ import {clientName, serviceName} from '../../core/words.js';
 import {eraNumber, eraLook, namedHue} from '../../lenses/values.js';
 import {situationsOf} from '../../lenses/shared/scene.js';
 import {plainSentence} from './sentences.js';
+import {splitAtValues} from './value-words.js';
 import {reasonsToTell} from './weight.js';
 import {h} from '../../core/dom.js';
 import {pieces} from '../../core/linebreaks.js';
 
 /** @import {Ctx, Event as TraceEvent, Lens} from '../../types.js' */
+/** @import {Colours} from '../../lenses/shared/shelf-types.js' */
 
 /** The sentences of these reasons of an event; without any, the one that says what happened.
  * @param {Ctx} ctx @param {TraceEvent} event @param {TraceEvent['why']} reasons @returns {any[]} */
@@ -85,17 +87,23 @@ export function sourceOf(ctx, event, reasons) {
     .join(' · ');
 }
 
-/** Words that name an object wear its colour; so do the names of messages. @param {any[]} parts @param {Lens} lens
- *  @returns {(Node|string)[]} */
-export function colouredWords(parts, lens) {
-  /** @type {{text: string, look?: string}[]} */
-  const words = parts.flatMap(({text, ref}) => {
-    if (ref?.kind === 'client' && lens.hueOf) return [{text, look: lens.hueOf(text)}];
-    if (ref) return [{text, look: (ref.kind === 'value' && namedHue(text)) || `${ref.kind} ${eraClass(ref, lens)}`}];
-    return text
-      .split(lens.wordPattern)
-      .map((/** @type {string} */ piece) => ({text: piece, look: lens.wordColour(piece)}));
-  });
+/** Returns the coloured pieces of a part that names no value of the story. @param {any} part @param {Lens} lens
+ * @param {Colours} [colours] @returns {{text: string, look?: string}[]} */
+function looksOf({text, ref}, lens, colours) {
+  if (ref?.kind === 'client' && lens.hueOf) return [{text, look: lens.hueOf(text)}];
+  if (ref?.kind === 'value' && colours) return [{text, look: colours.ofName(ref.value?.value ?? text) ?? 'ink'}];
+  if (ref) return [{text, look: (ref.kind === 'value' && namedHue(text)) || `${ref.kind} ${eraClass(ref, lens)}`}];
+  return text.split(lens.wordPattern).map((/** @type {string} */ it) => ({text: it, look: lens.wordColour(it)}));
+}
+
+/** Words that name an object wear its colour; so do values and the names of messages.
+ * @param {any[]} parts @param {Lens} lens @param {Colours} [colours] @returns {(Node|string)[]} */
+export function colouredWords(parts, lens, colours) {
+  const words = parts.flatMap(part =>
+    splitAtValues(part.text, colours).flatMap(({text, tone}) =>
+      tone ? [{text, look: tone}] : looksOf({...part, text}, lens, colours),
+    ),
+  );
   return pieces(words.map(({text}) => text)).flatMap((found, i) => {
     const {look} = words[i],
       nodes = found.flatMap((piece, k) => (k ? [h('wbr'), piece] : [piece]));

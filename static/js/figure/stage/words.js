@@ -7,6 +7,8 @@ import {bodyOf} from '../../core/events.js';
 import {pieces, withoutBreaks} from '../../core/linebreaks.js';
 import {splitAtTerms, termButton} from '../../core/terms.js';
 import {eraNumber, eraLook} from '../../lenses/values.js';
+import {coloursOf} from '../value-colours.js';
+import {splitAtValues} from './value-words.js';
 
 /** @typedef {import('../../types.js').Parts} Parts */
 /** @typedef {import('../../types.js').Message} Message */
@@ -34,15 +36,35 @@ export function styleOf(ctx, kind, names) {
   return (kind === 'client' && names.length === 1 && ctx.lens.hueOf?.(names[0])) || kind;
 }
 
+/** Returns the parts with each value of the lesson as a part of the kind `value`, whose name is its colour. A part that points
+ * at the picture stays as it is. @param {Parts} parts @param {import('../../types.js').Ctx} ctx @returns {Parts} */
+export function withValueParts(parts, ctx) {
+  const colours = coloursOf(ctx, ctx.playhead?.shown?.view);
+  return parts.flatMap(
+    /** @returns {Parts} */ part => {
+      if (typeof part !== 'string') return [part];
+      return splitAtValues(part, colours).map(({text, tone}) => (tone ? [text, 'value', [tone]] : text));
+    },
+  );
+}
+
+/** Returns the classes of a part that points at the picture. If it spells one value, it has that value's colour.
+ * @param {Exclude<Parts[number], string>} part @param {import('../../types.js').Ctx} ctx */
+export function classesOf([text, kind, names], ctx) {
+  const tones = withValueParts([text], ctx).flatMap(it => (typeof it === 'string' ? [] : it[2]));
+  return `word ${kind === 'board' && tones.length === 1 ? tones[0] : styleOf(ctx, kind, names)}`;
+}
+
 /** @param {Parts} parts @param {import('../../types.js').Ctx} ctx @param {import('../authored/spotlight.js').Spotlight} spotlight */
 export function renderParts(parts, ctx, spotlight) {
-  return inLines(withTermParts(parts), (words, part) => {
+  return inLines(withTermParts(withValueParts(parts, ctx)), (words, part) => {
     if (typeof part === 'string') return words;
     const [, kind, names] = part;
     const defined = () => (names.length && kind !== 'measure' ? termButton(words, names[0], ctx.i18n) : words);
     if (kind === 'term') return defined();
     if (kind === 'strong' || kind === 'measure') return html`<strong>${defined()}</strong>`;
-    const style = `word ${styleOf(ctx, kind, names)}`;
+    const style = classesOf(part, ctx);
+    if (kind === 'value') return html`<strong class="value-word ${names[0]}">${words}</strong>`;
     if (kind === 'era') return html`<b class=${style}>${words}</b>`;
     const on = () => spotlight.point([[kind, names]]);
     const off = () => spotlight.point(null);

@@ -13,6 +13,7 @@ import {ringStillOf} from './still.js';
 import {playAt} from './reel.js';
 import {directionOfLine, linesOfRun} from '../player/tape.js';
 import {pictureIn} from '../choice.js';
+import {coloursOf} from '../value-colours.js';
 import {smallShapes} from '../ring/small.js';
 import {Narrator} from '../narrator/narrator.js';
 import {colouredWords} from '../stage/wording.js';
@@ -32,7 +33,9 @@ export function draw(asked, makers) {
   const still = ringOf(ctx, asked) ?? detailsOf(ctx, asked);
   narrator.tick(ctx.playhead.shown, {all: true});
   const speech = narrator.speechOf(ctx.lens.service);
-  const words = h('p', {}, colouredWords(speech.parts, ctx.lenses.of(speech.service ?? service)));
+  const lens = ctx.lenses.of(speech.service ?? service);
+  const colours = asked.details ? undefined : coloursOf(ctx, ctx.playhead.shown.view, lens);
+  const words = h('p', {}, colouredWords(speech.parts, lens, colours));
   return JSON.stringify({drawing: String(still), words: [...words.childNodes].map(piece)});
 }
 

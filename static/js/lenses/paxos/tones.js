@@ -1,7 +1,7 @@
 /** The values that the buttons of Paxos propose, which are names of colours, and the colour in which a shelf draws a
  * value. */
 
-import {namedHue} from '../values.js';
+import {COLOUR_WORDS, namedHue} from '../values.js';
 
 /** @import {Tone} from '../shared/shelf-types.js' */
 
@@ -20,3 +20,6 @@ export function toneOf(value) {
   if (hue) return TONES[hue] ?? 'ink';
   return [...String(value)].reduce((sum, letter) => sum + letter.charCodeAt(0), 0) % 2 ? 'purple' : 'blue';
 }
+
+/** A value's colour follows from its text, and so is the same in every story. @type {import('../shared/shelf-types.js').Colours} */
+export const COLOURS = {names: COLOUR_WORDS.filter(word => /^\w+$/.test(word)), ofName: toneOf};

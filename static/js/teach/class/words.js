@@ -1,17 +1,18 @@
 /** A lesson's words as elements. */
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
-import {inLines, styleOf} from '../../figure/stage/words.js';
+import {classesOf, inLines, withValueParts} from '../../figure/stage/words.js';
 
 /** A word that names something has that thing's colour. @param {import('../../types.js').Parts|undefined} parts
  * @param {import('../../types.js').Ctx} ctx */
 export function wordElements(parts, ctx) {
   if (!parts) return nothing;
-  return inLines(parts, (words, part) => {
+  return inLines(withValueParts(parts, ctx), (words, part) => {
     if (typeof part === 'string') return words;
     const [, kind, names] = part;
-    const style = kind === 'client' ? styleOf(ctx, kind, names) : kind;
-    return kind === 'strong' ? html`<strong>${words}</strong>` : html`<b class="word ${style}">${words}</b>`;
+    if (kind === 'value') return html`<strong class="value-word ${names[0]}">${words}</strong>`;
+    if (kind === 'strong') return html`<strong>${words}</strong>`;
+    return html`<b class=${kind === 'client' || kind === 'board' ? classesOf(part, ctx) : `word ${kind}`}>${words}</b>`;
   });
 }
 

@@ -2,17 +2,15 @@
  * of every log, with outlines and notes that let a viewer follow the story without reading its caption. */
 
 import {entryText} from '../boards/logs.js';
-import {Moment} from '../boards/moment.js';
+import {VALUE_TONES} from './colours.js';
+import {columnsOf} from './columns.js';
 import {Holdings} from './holdings.js';
-import {linedPositions, shelfPositions} from './positions.js';
+import {isWrite} from './stake.js';
 
 /** @import {I18n, Message, View} from '../../../types.js' */
-/** @import {Cargo, Cell, Phrase, Plot, Shelf, Shelves} from '../shelf-types.js' */
+/** @import {Moment} from '../boards/moment.js' */
+/** @import {Cargo, Cell, Phrase, Plot, Shelf, Shelves, Tone} from '../shelf-types.js' */
 /** @import {Entry, LogKind} from './holdings.js' */
-
-/** For a story's last view, caches the log position of the entry that the story follows.
- * @type {WeakMap<View, number>} */
-const endingStakes = new WeakMap();
 
 /** Returns a line such as “leader · term 2”, with the role in bold.
  * @param {string} role @param {string} [detail] @returns {Phrase} */
@@ -26,13 +24,10 @@ function commandOf({op}, i18n) {
   return op?.body ? entryText(op, i18n).replace(/[/…]\S*\//, '…/') : entryText(op, i18n);
 }
 
-/** @param {Entry} entry */
-const isWrite = ({op}) => Boolean(op?.body ? op.body.path : op?.serial && op.op !== 'get');
-
 /** Builds the shelves of all servers' logs for one moment of a story. */
 export class LogShelves {
   /** @param {Moment} moment @param {Plot} plot @param {LogKind} kind */
-  constructor(moment, {named, opening, ending, told}, kind) {
+  constructor(moment, {named, opening, told, colours, outline}, kind) {
     const {lens, view} = moment;
     const read = (/** @type {View} */ it) => Holdings.of(it, lens, kind);
     const eraOf = (/** @type {string} */ id) => lens.era(moment.state(id));
@@ -47,7 +42,8 @@ export class LogShelves {
       .map(read)
       .map(logs => ({logs, shift: this.now.shiftFrom(logs)}));
     this.opening = opening ? read(opening) : this.now;
-    this.ending = ending ? read(ending) : this.now;
+    this.colours = colours;
+    this.outline = outline ?? {opening, rests: [], spare: 1};
     this.stake = this.entryAtStake(
       lens.stake?.(moment, {named, opening, earlier: opening ? [...earlier, opening] : []}),
     );
@@ -82,18 +78,9 @@ export class LogShelves {
 
   /** @returns {Shelves} */
   shelves() {
-    const {moment, kind, now} = this;
+    const {moment, kind} = this;
     const {t} = moment.i18n;
-    const highestIn = (/** @type {Holdings} */ logs) => logs.highest + now.shiftFrom(logs);
-    const highest = Math.max(now.highest, highestIn(this.ending));
-    const positions = shelfPositions({
-      opening: Math.min(highest, highestIn(this.opening)),
-      present: now.highest,
-      highest,
-      stake: this.stake?.position ?? this.comingPosition(),
-      pointed: this.pointed.map(([, key]) => Number(key)),
-    });
-    const columns = linedPositions(positions, Math.max(highest, ...moment.members.map(now.last)));
+    const {shelf: positions, lined: columns} = columnsOf(this, this.outline);
     const shelfOf = (/** @type {string} */ id) => ({
       ...this.standing(id),
       cells: this.row(id, positions),
@@ -107,21 +94,6 @@ export class LogShelves {
       columns: columns.map((index, i) => (title ? (i ? String(index) : t(title, {index, slot: index})) : '')),
       committed: t(kind.words.committed),
     };
-  }
-
-  /** Returns the log position that the story's entry will have when the story ends, or 0. It is used while no log has
-   * that entry yet. */
-  comingPosition() {
-    const {moment, now, opening, ending, kind} = this;
-    if (ending === now) return 0;
-    const {view} = ending.scene;
-    if (!endingStakes.has(view)) {
-      const last = new Moment(view, moment.lens, view.time, moment.i18n, moment.trace);
-      const plot = {named: {}, opening: opening.scene.view, ending: null, told: []};
-      endingStakes.set(view, new LogShelves(last, plot, kind).stake?.position ?? 0);
-    }
-    const position = endingStakes.get(view);
-    return position ? position + now.shiftFrom(ending) : 0;
   }
 
   /** Returns the parts of a server's shelf other than its cells: its role, its crown and a candidate's votes.
@@ -139,17 +111,24 @@ export class LogShelves {
     };
   }
 
-  /** Returns a server's cells at these positions. If its log ends before them, a note under the middle cell says where it
-   * ends. @param {string} id @param {number[]} positions @param {boolean} [isLined] @returns {Cell[]} */
+  /** Returns a server's cells at these positions. If its log ends before them or in a fold, a note says where it ends.
+   * @param {string} id @param {number[]} positions @param {boolean} [isLined] @returns {Cell[]} */
   row(id, positions, isLined = false) {
-    const cells = positions.map((position, i) => ({
-      ...this.cell(id, position, isLined && positions[i - 1] !== position - 1),
-      ...this.marks(id, position),
-    }));
+    const cells = positions.map((position, i) => {
+      const isAfterFold = position > positions[i - 1] + 1;
+      const previous = positions[i - 1] ?? position - 1;
+      return {
+        ...this.cell(id, position, previous, isLined && (!i || isAfterFold)),
+        ...this.marks(id, position),
+        ...(isAfterFold && {isAfterFold}),
+      };
+    });
     const last = this.now.last(id);
-    if (last >= positions[0] || positions[0] === 1 || cells.some(it => it.note || it.discarded)) return cells;
+    const isEndShown = positions.includes(last) || (!last && positions[0] === 1);
+    if (isEndShown || cells.some(it => it.note || it.discarded)) return cells;
+    const at = Math.max(1, positions.filter(it => it < last).length);
     const isPointed = this.pointed.some(([node]) => node === id);
-    return cells.with(1, {...cells[1], [isPointed ? 'note' : 'foot']: this.endOf(id, isPointed)});
+    return cells.with(at, {...cells[at], [isPointed ? 'note' : 'foot']: this.endOf(id, isPointed)});
   }
 
   /** Returns a note such as “ends at index 2” about a server's log. @param {string} id @param {boolean} hasEra */
@@ -164,8 +143,9 @@ export class LogShelves {
     return hasEra && era && words.era ? `${end} · ${t(words.era, {era})}` : end;
   }
 
-  /** @param {string} id @param {number} position @param {boolean} isFirst whether its era is printed in any case @returns {Cell} */
-  cell(id, position, isFirst) {
+  /** @param {string} id @param {number} position @param {number} previous the position of the cell before it
+   * @param {boolean} isFirst whether its era is printed in any case @returns {Cell} */
+  cell(id, position, previous, isFirst) {
     const {now, kind, stake} = this;
     const {t} = this.moment.i18n;
     const key = String(position);
@@ -175,16 +155,15 @@ export class LogShelves {
       if (!now.isCompacted(id, position)) return {key, text: t('board.multi-paxos.hole'), look: 'bare', tone: 'muted'};
       const isKept = position === stake?.position && stake.tags[id]?.look === 'final';
       return isKept
-        ? {key, ...this.spelling(stake), look: 'solid', tone: 'stake', foot: t('stage.board.snapshot')}
+        ? {key, ...this.spelling(stake), ...this.filling(stake, position), foot: t('stage.board.snapshot')}
         : {key, text: t('board.shelf.snapshot'), look: 'pale', tone: 'muted'};
     }
     const isCommitted = this.knows(id, position, entry);
-    const hasEra = entry.era && (isFirst || this.isEraNeeded(id, position, entry));
+    const hasEra = entry.era && (isFirst || this.isEraNeeded(id, position, previous, entry));
     return {
       key,
       ...this.spelling(entry),
-      look: isCommitted ? (this.isAtStake(entry) ? 'solid' : 'pale') : 'dashed',
-      tone: this.toneOf(entry, position, isCommitted),
+      ...(isCommitted ? this.filling(entry, position) : {look: 'dashed', tone: this.toneOf(entry) ?? 'muted'}),
       ...(hasEra && kind.words.era && {foot: t(kind.words.era, entry)}),
     };
   }
@@ -195,13 +174,18 @@ export class LogShelves {
     return entry.name ? {text: entry.name, label: command} : {text: command};
   }
 
-  /** Returns an entry's colour. An uncommitted write that competes for the same position as the entry that the story
-   * follows is purple.
-   * @param {Entry} entry @param {number} position @param {boolean} isCommitted @returns {import('../shelf-types.js').Tone} */
-  toneOf(entry, position, isCommitted) {
-    if (this.isAtStake(entry)) return 'stake';
-    if (isCommitted) return 'ink';
-    return position === this.stake?.position && isWrite(entry) ? 'purple' : 'muted';
+  /** Returns an entry's colour, if it has one. Without a story's colours, the followed entry is orange.
+   * @param {Entry} entry @returns {Tone|undefined} */
+  toneOf(entry) {
+    if (!this.colours) return entry.identity === this.stake?.identity ? 'stake' : undefined;
+    return entry.op && isWrite(entry.op) ? this.colours.ofWrite?.(entry.op) : undefined;
+  }
+
+  /** Returns the look of a committed entry. It is strong for the followed entry, and for a write that has won its position.
+   * @param {Entry} entry @param {number} position @returns {Pick<Cell, 'look'|'tone'>} */
+  filling(entry, position) {
+    const tone = this.toneOf(entry);
+    return {look: tone && position === this.stake?.position ? 'solid' : 'pale', tone: tone ?? 'ink'};
   }
 
   /** Whether a server's entry is drawn as committed. A crashed server has forgotten what is committed. Its entry counts as
@@ -215,13 +199,13 @@ export class LogShelves {
     });
   }
 
-  /** Whether an entry's term or ballot is printed under its cell. It is if it differs from that of the previous entry, of
+  /** Whether an entry's term or ballot is printed under its cell. It is if it differs from that of the previous cell, of
    * another server's entry at this position, or of an entry that the sentence compares with this one.
-   * @param {string} id @param {number} position @param {Entry} entry */
-  isEraNeeded(id, position, {era}) {
+   * @param {string} id @param {number} position @param {number} previous @param {Entry} entry */
+  isEraNeeded(id, position, previous, {era}) {
     const {now} = this;
     const compared = this.isPointed(id, position) ? this.pointed.map(([node, key]) => now.at(node, Number(key))) : [];
-    const before = now.at(id, position - 1);
+    const before = now.at(id, previous);
     return [before, ...now.column(position), ...compared].some(other => other?.era && other.era !== era);
   }
 
@@ -248,13 +232,13 @@ export class LogShelves {
     if (now.isCompacted(id, position)) return undefined;
     const had = this.past.flatMap(({logs, shift}) => logs.at(id, position - shift) ?? []);
     const gone = had.filter(({identity}) => identity !== now.at(id, position)?.identity);
-    const entry = gone.find(this.isAtStake) ?? gone.at(0);
+    const entry = gone.find(this.isAtStake) ?? gone.find(it => this.toneOf(it)) ?? gone.at(0);
     if (!entry) return undefined;
     const settled = now.column(position).filter(({isCommitted}) => isCommitted);
-    const isLost = isWrite(entry) && settled.length > 0 && settled.every(it => it.identity !== entry.identity);
+    const isLost = isWrite(entry.op) && settled.length > 0 && settled.every(it => it.identity !== entry.identity);
     return {
       text: this.spelling(entry).text,
-      tone: this.isAtStake(entry) ? 'stake' : 'muted',
+      tone: this.toneOf(entry) ?? 'muted',
       why: this.moment.i18n.t(isLost ? 'board.shelf.lost' : 'board.shelf.discarded'),
     };
   }
@@ -290,7 +274,7 @@ export class LogShelves {
 
 /**
  * Returns the cell that is drawn on a message in flight, or null. It is one of the message's entries that the sender's
- * shelf shows: the entry at stake if possible, and otherwise the newest.
+ * shelf shows: the newest that has a colour, and otherwise the newest.
  * @param {Message} message @param {Shelves} shelves @param {Moment} moment @param {LogKind} kind
  * @param {(entry: Entry, position: number) => boolean} isCarried @returns {Cargo|null}
  */
@@ -300,6 +284,6 @@ export function logCargo({src}, {servers}, {view, lens}, kind, isCarried) {
     const entry = logs.at(src, Number(key));
     return entry && isCarried(entry, Number(key));
   });
-  const cell = carried.find(({tone}) => tone === 'stake') ?? carried.at(-1);
+  const cell = carried.findLast(({tone = 'ink'}) => VALUE_TONES.includes(tone)) ?? carried.at(-1);
   return cell ? {cell: {key: cell.key, text: cell.text, look: cell.look, tone: cell.tone}} : null;
 }

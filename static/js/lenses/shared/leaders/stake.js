@@ -20,9 +20,9 @@ const ASKED = 3,
   LAGGING = 1;
 
 /** What tells a client's request from all others. @param {Fields} op */
-const requestOf = op => `${op.client ?? op.session} ${op.serial ?? op.cxid}`;
-/** @param {Fields|undefined} op */
-const isWrite = op => Boolean(op?.body ? op.body.path : op?.serial && op.op !== 'get');
+export const requestOf = op => `${op.client ?? op.session} ${op.serial ?? op.cxid}`;
+/** @param {Fields|null|undefined} op */
+export const isWrite = op => Boolean(op?.body ? op.body.path : op?.serial && op.op !== 'get');
 /** @param {Copy} a @param {Copy} b */
 const byAge = (a, b) => a.era - b.era || a.place - b.place;
 

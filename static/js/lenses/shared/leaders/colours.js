@@ -1,0 +1,103 @@
+/** Gives each write of a story its colour, in Raft, Multi-Paxos and ZAB. A colour depends only on the writes that came before.
+ * So a page that has only a part of the run agrees with one that has all of it, and no colour tells a write's fate. */
+
+import {bodyOf} from '../../../core/events.js';
+import {commandText} from '../../values.js';
+import {entryText} from '../boards/logs.js';
+import {shortPath, WRITES} from '../znode-requests.js';
+import {isWrite, requestOf} from './stake.js';
+
+/** @import {Event as TraceEvent, Fields, I18n, View} from '../../../types.js' */
+/** @import {Moment} from '../boards/moment.js' */
+/** @import {Colours, Tone} from '../shelf-types.js' */
+/** A write, when its client sends it, and the requests for which clients are waiting then.
+ * @typedef {{op: Fields, time?: number, awaited?: Fields[]}} Write */
+
+/** In the order in which writes get them. @type {Tone[]} */
+export const VALUE_TONES = ['stake', 'purple', 'blue'];
+
+/** A deliberate second try is spelled differently, and so counts as another value. @param {Fields} op */
+const keyOf = op => `${requestOf(op)} ${Boolean(op.again)}`;
+
+/** Returns the ways in which cells and sentences spell a write. @param {Fields} op @param {I18n} i18n */
+const namesOf = (op, i18n) => (op.body ? [shortPath(op.body.path)] : [entryText(op, i18n), commandText(op)]);
+
+/** @param {View} view @param {string} service the clients' @returns {Fields[]} */
+const awaitedIn = (view, service) =>
+  Object.values(view.nodes)
+    .map(({services}) => services[service]?.state.pending)
+    .filter(isWrite);
+
+/** Returns the writes that clients send, without those of a steady load.
+ * @param {TraceEvent[]} sends @param {string} service the clients' @param {(seq: number) => View|null} viewAt @returns {Write[]} */
+function sentWrites(sends, service, viewAt) {
+  const loaded = new Set();
+  return sends.flatMap(event => {
+    const {command, operation, xid} = bodyOf.send(event).fields;
+    const isWanted = operation?.path ? WRITES.has(operation.op) : isWrite(command);
+    const view = isWanted && !loaded.has(event.node) && viewAt(event.seq);
+    if (!view) return [];
+    const {state, timers} = view.nodes[event.node]?.services[service] ?? {};
+    if (timers?.load) loaded.add(event.node);
+    const op = command ?? {session: state?.session, cxid: xid, body: operation};
+    return timers?.load ? [] : [{op, time: event.time, awaited: awaitedIn(view, service)}];
+  });
+}
+
+/** Returns the last write of each log, oldest first, with the servers that have it. @param {Moment} moment */
+function lastWrites(moment) {
+  const {lens, members} = moment;
+  const logs = members.map(id => {
+    const s = moment.state(id);
+    const all = (lens.entries(s) ?? []).map((it, i) => ({id, op: it.command ?? it.value, ...lens.cell(it, i, s)}));
+    return all.filter(({op}) => isWrite(op));
+  });
+  return logs
+    .flatMap(log => log.slice(-1))
+    .sort((a, b) => a.era - b.era || a.index - b.index)
+    .map(({op}) => ({op, copies: logs.flat().filter(it => keyOf(it.op) === keyOf(op))}));
+}
+
+/** Returns the earlier writes that are still at stake when a story opens. An undecided one always is. The others count only if
+ * the story does not begin with a write of its own.
+ * @param {Moment} opening @param {boolean} beginsWithWrite @returns {Fields[]} */
+function earlierWrites(opening, beginsWithWrite) {
+  const {lens, view, up} = opening;
+  const hasRun = (/** @type {{id: string}} */ {id}) =>
+    view.nodes[id].status !== 'crashed' || view.nodes[id].since === view.time;
+  const writes = lastWrites(opening);
+  const isDecided = (/** @type {(typeof writes)[0]} */ {copies}) => copies.some(it => it.committed);
+  const undecided = writes.filter(it => !isDecided(it) && it.copies.some(hasRun)).map(({op}) => op);
+  if (beginsWithWrite) return undecided;
+  const followed = lens.stake?.(opening, {named: {}, opening: view, earlier: []})?.entry?.op;
+  const newest = writes.findLast(isDecided);
+  const isLacked = undecided.length > 0 && up.some(id => !newest?.copies.some(it => it.id === id));
+  return [...undecided, followed, isLacked && newest?.op, ...awaitedIn(view, lens.client)].filter(Boolean);
+}
+
+/** Writes take the colours in turn, and skip one whose write is still awaited. Writes with the same name share a colour, because
+ * a sentence cannot tell them apart. @param {Write[]} writes oldest first @param {I18n} i18n @returns {Colours} */
+export function colouredInTurn(writes, i18n) {
+  /** @type {Map<string, Tone>} */ const byKey = new Map();
+  /** @type {Map<string, Tone>} */ const byName = new Map();
+  let turns = VALUE_TONES;
+  for (const {op, awaited = []} of writes) {
+    if (byKey.has(keyOf(op))) continue;
+    const names = namesOf(op, i18n);
+    const taken = awaited.map(it => byKey.get(keyOf(it)));
+    const tone = byName.get(names[0]) ?? turns.find(it => !taken.includes(it)) ?? turns[0];
+    turns = [...turns.filter(it => it !== tone), tone];
+    byKey.set(keyOf(op), tone);
+    for (const name of names) byName.set(name, tone);
+  }
+  return {names: [...byName.keys()], ofName: name => byName.get(name), ofWrite: op => byKey.get(keyOf(op))};
+}
+
+/** @param {Moment} opening the story's first moment @param {TraceEvent[]} sends what clients send from that time on
+ * @param {(seq: number) => View|null} viewAt @returns {Colours} */
+export function logColours(opening, sends, viewAt) {
+  const sent = sentWrites(sends, opening.lens.client, viewAt);
+  const beginsWithWrite = sent[0]?.time === opening.time;
+  const earlier = earlierWrites(opening, beginsWithWrite).map(op => ({op}));
+  return {...colouredInTurn([...earlier, ...sent], opening.i18n), beginsWithWrite};
+}
