@@ -309,6 +309,7 @@
  * @property {(message: Message, i18n: I18n) => string} pill the two to four words that it carries in flight
  * @property {((moment: Moment, followed: Operation|null) => Board)|null} board what each machine holds; null for the ring alone
  * @property {(moment: Moment, plot: Plot) => Shelves} [shelves] what each server holds, for the picture of figure/ring
+ * @property {import('./lenses/shared/shelf-types.js').Colours} [colours] of values whose text gives their colour
  * @property {boolean} [hasLogShelves] whether a shelf shows only the end of a log, so that lining up shows more
  * @property {(scene: import('./lenses/shared/scene.js').Scene, band: import('./figure/story/types.js').Band) => string[]} [supporters]
  *   the members of a majority of whom its fact is still true

@@ -5,7 +5,7 @@ import {board, operations} from './paxos/board.js';
 import {cargo, shelves} from './paxos/shelf.js';
 import {limits, situation} from './paxos/situations.js';
 import {supporters} from './paxos/supporters.js';
-import {VALUES} from './paxos/tones.js';
+import {COLOURS, VALUES} from './paxos/tones.js';
 import {compare, decreeOf, isOutbid} from './shared/ballot-order.js';
 import {crashReachingOne} from './shared/interruptions.js';
 import {COLOUR_WORDS, eraNumber, namedHue, shortText, valueHue, valueInk} from './values.js';
@@ -25,6 +25,7 @@ export default base => ({
   board,
   shelves,
   cargo,
+  colours: COLOURS,
   supporters,
   operations,
   decides: true,

@@ -18,11 +18,14 @@ export const labelHeight = sizes => 1.33 * sizes.labelType;
 export const ellipsisWidth = sizes => 0.5 * sizes.cellHeight;
 
 /** @param {Cell[]} cells @param {Box} shelf @param {number} indent @param {Sizes} sizes @returns {Seat['cells']} */
-export function placeCells(cells, shelf, indent, {gap, cellHeight}) {
-  const room = shelf.right - shelf.left - indent + gap;
+export function placeCells(cells, shelf, indent, sizes) {
+  const {gap, cellHeight} = sizes;
+  const fold = ellipsisWidth(sizes) - gap / 2;
+  const room = shelf.right - shelf.left - indent + gap - fold * cells.filter(it => it.isAfterFold).length;
   let left = shelf.left + indent;
   /** @type {Seat['cells']} */ const places = {};
-  for (const {key, share = 1 / cells.length} of cells) {
+  for (const {key, isAfterFold, share = 1 / cells.length} of cells) {
+    if (isAfterFold) left += fold;
     const width = share * room - gap;
     places[key] = {x: left + width / 2, y: shelf.bottom - cellHeight / 2, width};
     left += width + gap;

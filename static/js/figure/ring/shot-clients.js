@@ -46,18 +46,17 @@ const isOpen = asked => asked?.outcome === 'waiting' || asked?.outcome === 'unkn
 const textsOf = forms => forms.map(form => form.map(({text}) => text).join(' '));
 
 /** Returns a request's wordings. The shortest is its core, such as “x=8” in “write x=8”, and is highlighted in all of them.
- * @param {Asked['request']} forms @returns {Phrase[]} */
-function requestPhrases(forms) {
+ * @param {Asked['request']} forms @param {Scene['cast']} cast @returns {Phrase[]} */
+function requestPhrases(forms, {colours}) {
   const texts = textsOf(forms);
   const core = texts[texts.length - 1];
-  const isValue = forms.flat().some(({ink}) => ink); // a value has a colour of its own on the shelves
   return texts.map(whole => {
     const at = whole.lastIndexOf(core);
     if (at < 0) return [{text: whole, tone: 'ink'}];
     /** @type {Phrase} */
     const parts = [
       {text: whole.slice(0, at), tone: 'ink'},
-      {text: core, tone: isValue ? 'ink' : 'stake'},
+      {text: core, tone: colours ? (colours.ofName(core) ?? 'ink') : 'stake'},
       {text: whole.slice(at + core.length), tone: 'ink'},
     ];
     return parts.filter(({text}) => text);
@@ -89,7 +88,7 @@ function exchangeOf(scene, facts, id) {
   const fate = facts.fates?.[id];
   const isLoss = fate && FATES[fate].mood === 'sad'; // it stays in sight, even if the answer came before the latest action
   const asked = scene.requests[id] ?? (isLoss ? latestAnswer(scene, id) : null);
-  const requests = requestPhrases(asked?.request ?? []);
+  const requests = requestPhrases(asked?.request ?? [], scene.cast);
   if (status !== 'up')
     return {
       requests,

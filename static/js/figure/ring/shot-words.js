@@ -1,5 +1,6 @@
 /** Describes for screen readers what a frame shows beyond each server's own state. */
 
+import {VALUE_TONES} from '../../lenses/shared/leaders/colours.js';
 import {cellInWords} from './shot-servers.js';
 
 /** @import {I18n} from '../../types.js' */
@@ -10,7 +11,8 @@ import {cellInWords} from './shot-servers.js';
 function holderLines(servers, i18n) {
   const held = servers.flatMap(({id, shelf}) =>
     shelf.cells
-      .filter(({tone, note, verdict}) => tone === 'stake' && !note && !verdict)
+      .filter(({tone = 'ink', look}) => (shelf.log ? VALUE_TONES.includes(tone) && look !== 'pale' : tone === 'stake'))
+      .filter(({note, verdict}) => !note && !verdict)
       .map(cell => ({id, words: cellInWords(cell, i18n)[0]})),
   );
   return [...new Set(held.flatMap(({words}) => words || []))].map(words => {

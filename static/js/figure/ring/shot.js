@@ -66,7 +66,8 @@ const withoutConclusions = shelves => ({
 });
 
 /** @param {Scene} scene @returns {Shelves} */
-function shelvesOf({lens, i18n, trace, view, time, position: {subject, cells, ...plot}}) {
+function shelvesOf({lens, i18n, trace, view, time, cast, position: {subject, cells, ...position}}) {
+  const plot = {...position, colours: cast.colours, outline: cast.outline};
   const isAsking = lens.isUnconcluded || lens.hidesCounts;
   const moment = new Moment(view, lens, time, i18n, trace);
   const shelves = lens.shelves?.(moment, isAsking ? {...plot, ending: null} : plot) ?? {servers: {}, hasLabels: false};

@@ -1,7 +1,7 @@
 /** The types of shelves, which show what each server holds. A lens's `shelves` returns this plain data, and figure/ring
  * draws it beside the servers' discs. Texts are in the reader's language. */
 
-/** @import {View} from '../../types.js' */
+/** @import {Fields, View} from '../../types.js' */
 /** @import {Narration} from '../../figure/story/types.js' */
 /** @import {Named} from './stake-types.js' */
 
@@ -21,6 +21,7 @@
  *   chosen, `pale` for other committed entries, `dashed` for uncommitted ones, `outline` for a state, `bare` for a number
  *   without a box
  * @property {Tone} [tone] `ink` if absent
+ * @property {boolean} [isAfterFold] whether positions of the log are left out before it. An ellipsis shows that
  * @property {number} [share] its part of the shelf's width, from 0 to 1. Cells without one are equally wide
  * @property {string} [label] over the cell, such as “last zxid” or “voted yes”
  * @property {string} [foot] under the cell, such as “term 2”. A note, a verdict or a discarded entry takes its place
@@ -80,6 +81,26 @@
  * @property {View|null} ending the cluster at the story's end, if the page knows that
  * @property {{narration: Narration, before: View|null}[]} told the story's sentences up to the present one, each with the cluster
  *   just before it. Empty between stories
+ * @property {Colours} [colours]
+ * @property {Outline} [outline]
+ */
+
+/**
+ * The colours that values have throughout a story, a claim or a lesson.
+ * @typedef {object} Colours
+ * @property {string[]} names the spellings that are coloured wherever a sentence has them, such as `x=8`
+ * @property {(name: string) => Tone|undefined} ofName
+ * @property {(op: Fields) => Tone|undefined} [ofWrite] for the command of a log's entry
+ * @property {boolean} [beginsWithWrite] whether the story's action is a write
+ */
+
+/**
+ * The moments of a story or of a lesson's step, from which the columns of its logs are chosen.
+ * @typedef {object} Outline
+ * @property {View|null} opening
+ * @property {{view: View, named: Named, pointed: number[][]}[]} rests where its sentences end, as far as the page may know
+ *   that, each with the positions that sentences point at
+ * @property {number} spare how many empty columns follow the logs at the opening, unless the story needs others
  */
 
 /** The entry or value that is drawn on a message as it flies from its sender's shelf to its receiver's. `cell.key` says

@@ -69,7 +69,7 @@ function electionCells(story, id) {
   return [
     {
       ...fieldCell('zxid', zxidText(zxid), 0.42, i18n),
-      ...(holds && {tone: 'stake', foot: stake.title}),
+      ...(holds && {tone: story.toneOf(stake), foot: stake.title}),
       ...(note && {note}),
     },
     fieldCell('myid', String(myid), 0.28, i18n),
