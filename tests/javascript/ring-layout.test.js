@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import {bandOutline} from '../../static/js/figure/ring/band.js';
-import {boxAround, gapBetween, isInside, overlaps} from '../../static/js/figure/ring/geometry.js';
+import {boxAround, gapBetween, grown, isInside, overlaps} from '../../static/js/figure/ring/geometry.js';
 import {labelsOf} from '../../static/js/figure/ring/labels.js';
 import {seatingFor} from '../../static/js/figure/ring/cast-seats.js';
+import {clockBoxes} from '../../static/js/figure/ring/clocks.js';
 import {layOut} from '../../static/js/figure/ring/layout.js';
 import {routeOf} from '../../static/js/figure/ring/routes.js';
 import {shortened, widthOf} from '../../static/js/figure/ring/text.js';
@@ -125,6 +126,19 @@ test('a server that a lesson has not brought in yet keeps its seat', () => {
   const shot = shotOf(5);
   const [few, all] = [{...shot, servers: shot.servers.slice(0, 3)}, shot].map(it => layOut(it, ...ROOMS.laptop));
   assert.deepEqual(few.seats.n3, all.seats.n3);
+});
+
+test('a clock covers no shelf, no label and no other clock', () => {
+  forEachRing((count, room, what) => {
+    const shot = shotOf(count, {shelves: {hasLabels: count <= 5}});
+    const layout = layOut(shot, ...room);
+    const clocks = clockBoxes(shot, layout).map(box => grown(box, -1));
+    const drawn = [
+      ...Object.values(layout.seats).map(it => it.card),
+      ...labelsOf(shot, layout).placed.map(it => it.box),
+    ];
+    for (const clock of clocks) assert.equal([...drawn, ...clocks].filter(it => overlaps(it, clock)).length, 1, what);
+  });
 });
 
 test('a note is shown, and at its own server', () => {

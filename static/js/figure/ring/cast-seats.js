@@ -24,15 +24,25 @@ const isGrouped = sides => countRuns(sides) === new Set(sides).size;
 /** The same on a ring, where the last server is next to the first. @param {number[]} sides */
 const isGroupedOnRing = sides => countRuns(sides) - Number(sides[0] === sides.at(-1)) <= new Set(sides).size;
 
-/** A wall that leaves the ring between the last server and the top one passes above or below each client at the left.
+/** Whether a wall can pass a column of clients at the left. It leaves the ring between the last server and the top one, so the
+ * clients above it are on the top server's side, and those below on the last one's. @type {Rule} */
+function passesColumn(servers, clients) {
+  const walled = clients.filter(side => side >= 0);
+  const below = walled.findIndex(side => side !== servers[0]);
+  return below < 0 || walled.slice(below).every(side => side === servers.at(-1));
+}
+
+/** In the corners, the clients take turns between left and right. Those at the right are beside the top server.
  * @type {Record<keyof Seating, Rule>} */
 const RULES = {
-  corners: (servers, [left = -1, right = -1]) =>
-    isGroupedOnRing(servers) && [-1, servers[0], servers.at(-1)].includes(left) && [-1, servers[0]].includes(right),
-  stacked: (servers, [upper = -1, lower = -1]) =>
+  corners: (servers, clients) =>
     isGroupedOnRing(servers) &&
-    [upper, lower].every(side => [-1, servers[0], servers.at(-1)].includes(side)) &&
-    (lower !== servers[0] || [-1, lower].includes(upper)),
+    passesColumn(
+      servers,
+      clients.filter((_, place) => place % 2 === 0),
+    ) &&
+    clients.every((side, place) => place % 2 === 0 || [-1, servers[0]].includes(side)),
+  stacked: (servers, clients) => isGroupedOnRing(servers) && passesColumn(servers, clients),
   rows: isGrouped,
 };
 
@@ -46,15 +56,18 @@ function fits({servers, clients}, groups, rule) {
 /** @param {string[]} servers @param {Groups} groups */
 const bySide = (servers, groups) => [...Map.groupBy(servers, id => sideOf(groups, id)).values()].flat();
 
+/** @param {string[]} ids @returns {string[][]} the given order first */
+const permutations = ids =>
+  ids.length < 2 ? [ids] : ids.flatMap((id, i) => permutations(ids.toSpliced(i, 1)).map(rest => [id, ...rest]));
+
 /** Returns the orders to choose from, those that move the fewest servers first. @param {Order} order @param {Groups[]} partitions */
 function alternatives({servers, clients}, partitions) {
   const grouped = [servers, partitions.reduceRight(bySide, servers), ...partitions.map(it => bySide(servers, it))];
   const turned = grouped.flatMap(ids => ids.map((_, top) => [...ids.slice(top), ...ids.slice(0, top)]));
   const countMoved = (/** @type {string[]} */ ids) => ids.filter((id, place) => id !== servers[place]).length;
-  const swapped = [...clients.slice(0, 2).reverse(), ...clients.slice(2)];
   return turned
     .sort((a, b) => countMoved(a) - countMoved(b))
-    .flatMap(ids => [clients, swapped].map(them => ({servers: ids, clients: them})));
+    .flatMap(ids => permutations(clients).map(them => ({servers: ids, clients: them})));
 }
 
 /** Returns the order nearest to `order` that fits the most partitions. @param {Order} order @param {Groups[]} partitions @param {Rule} rule */

@@ -80,7 +80,7 @@ export function airOf(ctx, shown, shot, layout, hovered = 0) {
   });
   // With reduced motion, or while time is stopped, moving messages are not drawn.
   const seen = all.filter(({state}) => !isStill || state !== 'flying');
-  const taken = takenBoxes(shot, layout);
+  const taken = takenBoxes(shot, layout, timing.state === 'arranging');
   const flights = atFreePlaces(seen, taken, layout);
   const speaker = speakerOf(flights, worded, timing);
   const words = speaker && wordsOf(ctx, speaker, flights, taken, {timing, layout});

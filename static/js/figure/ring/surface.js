@@ -1,17 +1,16 @@
 /** Finds the node, link or message at a point of the picture, and highlights what is selected or under the mouse. */
 
+import {clocksOf} from './clocks.js';
 import {distance, pathOf} from './geometry.js';
 import {routeOf} from './routes.js';
 
 /** @import {Ctx} from '../../types.js' */
 /** @import {Shape} from '../board/shapes.js' */
 /** @import {Link, Surface} from '../stage-types.js' */
-/** @import {Box, Layout, Point, Seat, Shot} from './types.js' */
+/** @import {Box, Layout, Point, Shot} from './types.js' */
 
-/** The distances from the edge of a server's disc to the centre of its timer button, and to the circle that marks it as
- * selected. */
-const TIMER_PX = 22,
-  SELECTED_PX = 9;
+/** The distance from the edge of a server's disc to the circle that marks it as selected. */
+const SELECTED_PX = 9;
 
 /** @param {Box} box @param {Point} point */
 const isIn = ({left, top, right, bottom}, {x, y}) => x >= left && x <= right && y >= top && y <= bottom;
@@ -44,18 +43,11 @@ function rowAt({seats}, point) {
   return {id, column};
 }
 
-/** Returns the position of the button that fires a server's timer. It is inside the ring, because the cells and role labels are
- * outside. When the servers are drawn in rows, it is left of the row.
- * @param {Layout} layout @param {Seat} seat @returns {Point} */
-function timerSpot({hub, isLined}, {x, y, r}) {
-  const angle = isLined ? Math.PI : Math.atan2(hub.y - y, hub.x - x);
-  return {x: x + (r + TIMER_PX) * Math.cos(angle), y: y + (r + TIMER_PX) * Math.sin(angle)};
-}
-
 /** @param {Shot} shot @param {Layout} layout @param {import('./flights.js').Flights} flights @param {Pick<Ctx, 'hands'>} ctx
  * @returns {Surface} */
 export function surfaceOf(shot, layout, flights, ctx) {
   const {seats} = layout;
+  /** @type {Record<string, Point>|undefined} */ let clocks;
   const crowned = shot.servers.filter(({shelf}) => shelf.hasCrown).map(({id}) => id);
   return {
     servers: seats,
@@ -69,7 +61,9 @@ export function surfaceOf(shot, layout, flights, ctx) {
     placeOfMessage: id => flights.placeOf(id),
     messages: () => flights.touchable,
     timers: () =>
-      Object.keys(seats).flatMap(id => (ctx.hands?.timerOf(id) ? {id, ...timerSpot(layout, seats[id])} : [])),
+      Object.entries((clocks ??= clocksOf(shot, layout))).flatMap(([id, at]) =>
+        ctx.hands?.timerOf(id) ? {id, ...at} : [],
+      ),
   };
 }
 

@@ -1,7 +1,11 @@
-/** The parts of the picture that a message's label must not cover. */
+/** The parts of the picture that a message and its label must not cover. */
 
+import {clockBoxes} from './clocks.js';
 import {labelsOf} from './labels.js';
 
-/** Returns the bounding boxes of the servers with their crowns and cells, of the clients, and of all labels.
- * @param {import('./types.js').Shot} shot @param {import('./types.js').Layout} layout */
-export const takenBoxes = (shot, layout) => labelsOf(shot, layout).taken;
+/** Returns the bounding boxes of the servers with their crowns and cells, of the clients, of all labels, and of the clocks if
+ * those are shown. @param {import('./types.js').Shot} shot @param {import('./types.js').Layout} layout @param {boolean} hasClocks */
+export const takenBoxes = (shot, layout, hasClocks) => [
+  ...labelsOf(shot, layout).taken,
+  ...(hasClocks ? clockBoxes(shot, layout) : []),
+];
