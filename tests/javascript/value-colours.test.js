@@ -34,7 +34,14 @@ test('a story takes over the earlier writes that are still at stake', () => {
     ...{role: 'follower', currentTerm: 3, commitIndex},
     log: values.map(value => ({term: value, command: put(value)})),
   });
-  const sent = time => ({seq: 1, time, kind: 'send', node: 'c1', body: ['n1', 'ClientRequest', {command: ops[3]}]});
+  const sent = time => ({
+    seq: 1,
+    time,
+    kind: 'send',
+    service: RAFT.client,
+    node: 'c1',
+    body: ['n1', 'ClientRequest', {command: ops[3]}],
+  });
   const [settled, split] = [
     [server(2, 1, 3), server(2, 1, 3)],
     [server(1, 1, 2), server(2, 1, 3)],
@@ -69,4 +76,15 @@ test('a sentence has the colour of each value that it spells in full', () => {
   assert.equal(marked('把x=2复制到 /a。'), '把<stake>复制到 <blue>。');
   for (const other of ['x=25', 'max=2', 'x=2.5', '/a/b', '/b/a', '/a-1']) assert.equal(marked(other), other);
   assert.equal(marked('purple, not red, is covered', COLOURS), '<purple>, not <ink>, is covered');
+});
+
+test('a znode’s write has its colour under its number and its zxid, and beside its client', () => {
+  const create = (session, path) => ({session, cxid: 4, body: {path}});
+  const writes = [1, 2, 3].map(session => ({op: create(session, '/q-')}));
+  const colours = colouredInTurn(writes, i18n, [{zxid: 2 ** 32 + 7, command: create(2, '/q-0000000001')}]);
+  assert.deepEqual(colours.names, ['/q-#1', 'zxid 1.7']);
+  assert.deepEqual(
+    [colours.ofName('/q-#1'), colours.ofName('zxid 1.7'), colours.ofName('/q-#N', {session: 3, xid: 4})],
+    ['purple', 'purple', 'blue'],
+  );
 });

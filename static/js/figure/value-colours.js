@@ -1,11 +1,11 @@
 /** Chooses the colours of the values in a story, a claim or a lesson. The picture and the sentence both ask here. */
 
 import {Moment} from '../lenses/shared/boards/moment.js';
-import {logColours} from '../lenses/shared/leaders/colours.js';
+import {isAboutWrite, logColours} from '../lenses/shared/leaders/colours.js';
 import {pictureIn} from './choice.js';
 import {openingOf} from './ring/cast-story.js';
 
-/** @import {Ctx, Event as TraceEvent, Lens, View} from '../types.js' */
+/** @import {Ctx, Lens, View} from '../types.js' */
 /** @import {Colours} from '../lenses/shared/shelf-types.js' */
 
 /** The latest choice for each service, and what it was made from.
@@ -20,8 +20,7 @@ export function coloursOf(ctx, view, lens = ctx.lens) {
   const {store, i18n} = ctx;
   const {opening, since} = openingOf(ctx, view, lens.service);
   if (!opening) return undefined;
-  const isRequest = (/** @type {TraceEvent} */ {kind, service}) => kind === 'send' && service === lens.client;
-  const sends = store.range(since, Infinity).filter(it => isRequest(it) && it.time >= opening.time);
+  const sends = store.range(since, Infinity).filter(it => isAboutWrite(it, lens.client) && it.time >= opening.time);
   const inputs = [store.branch, opening.seq, sends.length, sends.at(-1), i18n.lang()];
   const known = choices.get(store) ?? new Map();
   choices.set(store, known);

@@ -5,6 +5,7 @@ import {bodyOf} from '../../../core/events.js';
 import {commandText} from '../../values.js';
 import {entryText} from '../boards/logs.js';
 import {shortPath, WRITES} from '../znode-requests.js';
+import {zxidText} from '../zxids.js';
 import {isWrite, requestOf} from './stake.js';
 
 /** @import {Event as TraceEvent, Fields, I18n, View} from '../../../types.js' */
@@ -19,8 +20,13 @@ export const VALUE_TONES = ['stake', 'purple', 'blue'];
 /** A deliberate second try is spelled differently, and so counts as another value. @param {Fields} op */
 const keyOf = op => `${requestOf(op)} ${Boolean(op.again)}`;
 
-/** Returns the ways in which cells and sentences spell a write. @param {Fields} op @param {I18n} i18n */
-const namesOf = (op, i18n) => (op.body ? [shortPath(op.body.path)] : [entryText(op, i18n), commandText(op)]);
+/** Returns the ways in which cells and sentences spell a write. ZAB's leader adds its zxid, and a sequential znode's number.
+ * @param {Fields} op @param {Fields[]} proposed ZAB's transactions @param {I18n} i18n @returns {string[]} */
+function namesOf(op, proposed, i18n) {
+  const txn = proposed.find(({command}) => command && keyOf(command) === keyOf(op));
+  const own = op.body ? [shortPath(txn?.command.body.path ?? op.body.path)] : [entryText(op, i18n), commandText(op)];
+  return txn ? [...own, `zxid ${zxidText(txn.zxid)}`] : own;
+}
 
 /** @param {View} view @param {string} service the clients' @returns {Fields[]} */
 const awaitedIn = (view, service) =>
@@ -75,29 +81,42 @@ function earlierWrites(opening, beginsWithWrite) {
   return [...undecided, followed, isLacked && newest?.op, ...awaitedIn(view, lens.client)].filter(Boolean);
 }
 
-/** Writes take the colours in turn, and skip one whose write is still awaited. Writes with the same name share a colour, because
- * a sentence cannot tell them apart. @param {Write[]} writes oldest first @param {I18n} i18n @returns {Colours} */
-export function colouredInTurn(writes, i18n) {
+/** Writes take the colours in turn, and skip one whose write is still awaited. Writes whose cells look the same share a colour.
+ * A path that several writes have is not coloured in sentences, which cannot tell them apart.
+ * @param {Write[]} writes oldest first @param {I18n} i18n @param {Fields[]} [proposed] ZAB's transactions @returns {Colours} */
+export function colouredInTurn(writes, i18n, proposed = []) {
   /** @type {Map<string, Tone>} */ const byKey = new Map();
-  /** @type {Map<string, Tone>} */ const byName = new Map();
+  /** @type {Map<string, Tone|undefined>} */ const byName = new Map();
   let turns = VALUE_TONES;
   for (const {op, awaited = []} of writes) {
     if (byKey.has(keyOf(op))) continue;
-    const names = namesOf(op, i18n);
+    const names = namesOf(op, proposed, i18n);
     const taken = awaited.map(it => byKey.get(keyOf(it)));
-    const tone = byName.get(names[0]) ?? turns.find(it => !taken.includes(it)) ?? turns[0];
+    const shared = op.body ? undefined : byName.get(names[0]);
+    const tone = shared ?? turns.find(it => !taken.includes(it)) ?? turns[0];
     turns = [...turns.filter(it => it !== tone), tone];
     byKey.set(keyOf(op), tone);
-    for (const name of names) byName.set(name, tone);
+    for (const name of names) byName.set(name, byName.has(name) && byName.get(name) !== tone ? undefined : tone);
   }
-  return {names: [...byName.keys()], ofName: name => byName.get(name), ofWrite: op => byKey.get(keyOf(op))};
+  return {
+    names: [...byName.keys()].filter(name => byName.get(name)),
+    ofName: (name, {session, xid} = {}) => byKey.get(keyOf({session, cxid: xid})) ?? byName.get(name),
+    ofWrite: op => byKey.get(keyOf(op)),
+  };
 }
 
-/** @param {Moment} opening the story's first moment @param {TraceEvent[]} sends what clients send from that time on
+/** Whether an event can bear on the colours: a client's message, or a proposal in ZAB.
+ * @param {TraceEvent} event @param {string} client the clients' service */
+export const isAboutWrite = (event, client) =>
+  event.kind === 'send' && (event.service === client || bodyOf.send(event).type === 'Proposal');
+
+/** @param {Moment} opening the story's first moment @param {TraceEvent[]} events those from that time on that are about writes
  * @param {(seq: number) => View|null} viewAt @returns {Colours} */
-export function logColours(opening, sends, viewAt) {
+export function logColours(opening, events, viewAt) {
+  const sends = events.filter(({service}) => service === opening.lens.client);
+  const proposed = events.flatMap(event => bodyOf.send(event).fields.txn ?? []);
   const sent = sentWrites(sends, opening.lens.client, viewAt);
   const beginsWithWrite = sent[0]?.time === opening.time;
   const earlier = earlierWrites(opening, beginsWithWrite).map(op => ({op}));
-  return {...colouredInTurn([...earlier, ...sent], opening.i18n), beginsWithWrite};
+  return {...colouredInTurn([...earlier, ...sent], opening.i18n, proposed), beginsWithWrite};
 }
