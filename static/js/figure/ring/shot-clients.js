@@ -46,8 +46,9 @@ const isOpen = asked => asked?.outcome === 'waiting' || asked?.outcome === 'unkn
 const textsOf = forms => forms.map(form => form.map(({text}) => text).join(' '));
 
 /** Returns a request's wordings. The shortest is its core, such as “x=8” in “write x=8”, and is highlighted in all of them.
- * @param {Asked['request']} forms @param {Scene['cast']} cast @returns {Phrase[]} */
-function requestPhrases(forms, {colours}) {
+ * @param {Asked['request']} forms @param {Scene} scene @param {string} id the client @returns {Phrase[]} */
+function requestPhrases(forms, {cast: {colours}, view, lens}, id) {
+  const state = view.nodes[id].services[lens.client]?.state;
   const texts = textsOf(forms);
   const core = texts[texts.length - 1];
   return texts.map(whole => {
@@ -56,7 +57,7 @@ function requestPhrases(forms, {colours}) {
     /** @type {Phrase} */
     const parts = [
       {text: whole.slice(0, at), tone: 'ink'},
-      {text: core, tone: colours ? (colours.ofName(core) ?? 'ink') : 'stake'},
+      {text: core, tone: colours ? (colours.ofName(core, state) ?? 'ink') : 'stake'},
       {text: whole.slice(at + core.length), tone: 'ink'},
     ];
     return parts.filter(({text}) => text);
@@ -88,7 +89,7 @@ function exchangeOf(scene, facts, id) {
   const fate = facts.fates?.[id];
   const isLoss = fate && FATES[fate].mood === 'sad'; // it stays in sight, even if the answer came before the latest action
   const asked = scene.requests[id] ?? (isLoss ? latestAnswer(scene, id) : null);
-  const requests = requestPhrases(asked?.request ?? [], scene.cast);
+  const requests = requestPhrases(asked?.request ?? [], scene, id);
   if (status !== 'up')
     return {
       requests,

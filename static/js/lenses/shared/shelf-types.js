@@ -89,7 +89,7 @@
  * The colours that values have throughout a story, a claim or a lesson.
  * @typedef {object} Colours
  * @property {string[]} names the spellings that are coloured wherever a sentence has them, such as `x=8`
- * @property {(name: string) => Tone|undefined} ofName
+ * @property {(name: string, client?: Fields) => Tone|undefined} ofName beside a client, its state says which write is meant
  * @property {(op: Fields) => Tone|undefined} [ofWrite] for the command of a log's entry
  * @property {boolean} [beginsWithWrite] whether the story's action is a write
  */
