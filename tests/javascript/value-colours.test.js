@@ -82,9 +82,9 @@ test('a znode’s write has its colour under its number and its zxid, and beside
   const create = (session, path) => ({session, cxid: 4, body: {path}});
   const writes = [1, 2, 3].map(session => ({op: create(session, '/q-')}));
   const colours = colouredInTurn(writes, i18n, [{zxid: 2 ** 32 + 7, command: create(2, '/q-0000000001')}]);
-  assert.deepEqual(colours.names, ['/q-#1', 'zxid 1.7']);
+  assert.deepEqual(colours.names, ['/q#1', 'zxid 1.7']);
   assert.deepEqual(
-    [colours.ofName('/q-#1'), colours.ofName('zxid 1.7'), colours.ofName('/q-#N', {session: 3, xid: 4})],
+    [colours.ofName('/q#1'), colours.ofName('zxid 1.7'), colours.ofName('/q#N', {session: 3, xid: 4})],
     ['purple', 'purple', 'blue'],
   );
 });
