@@ -1,9 +1,12 @@
-/** A band, a rim, a fallen crown and the note “restarted” end with their facts. */
+/** A band, a rim, a fallen crown, a cross and the note “restarted” end with their facts. */
 
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 
 import './document.js';
+import {messageOf} from '../../static/js/core/reduce.js';
+import {timingOf, tripsOf} from '../../static/js/figure/ring/flights-chosen.js';
+import {withoutCrossedArrows} from '../../static/js/figure/ring/flights-crosses.js';
 import {majorityOf} from '../../static/js/figure/ring/shot-majority.js';
 import {serverOf} from '../../static/js/figure/ring/shot-servers.js';
 import multiPaxos from '../../static/js/lenses/multi-paxos.js';
@@ -100,22 +103,70 @@ test('a leader’s rim agrees with its band, and otherwise shows its latest coun
     [LED.with(0, follower()), [COPIES], undefined],
   ])
     assert.equal(first(states, toldOf(narrations)).shelf.votes, votes, JSON.stringify(narrations));
+  assert.equal(serverOf(sceneOf(RAFT, LED, toldOf([VOTES])), 'n1', {role: [], cells: [], votes: 3}).shelf.votes, 2);
 });
 
 const after = (...views) => views.map(before => ({narration: {}, before}));
 const crashedAt = since => ({nodes: {n1: {status: 'crashed', since}}});
 
-test('a crown falls only from a server that led when it crashed', () => {
+test('a crown falls only from a server that led when it crashed in this story', () => {
   const [led, deposed] = [LED, LED.with(0, follower())].map(states => viewOf(RAFT, states));
-  const down = since => viewOf(RAFT, LED, crashedAt(since));
-  const hasCrown = (told, term = 2) => first(LED.with(0, follower(term)), told, crashedAt(50)).hasFallenCrown;
-  assert.equal(hasCrown(after(led, down(50))), true);
-  assert.equal(hasCrown(after(led, deposed)), false);
-  assert.equal(hasCrown(after(led), 3), false);
-  assert.equal(hasCrown(after(led, down(10))), false);
+  const hasCrown = (opening, beforeCrash) => {
+    const trace = {range: () => (beforeCrash ? [{kind: 'crash', node: 'n1'}] : []), viewAt: () => beforeCrash};
+    const scene = {...sceneOf(RAFT, LED, after(opening), crashedAt(50)), trace};
+    return serverOf(scene, 'n1', {role: [], cells: []}).hasFallenCrown;
+  };
+  assert.equal(hasCrown(deposed, led), true);
+  assert.equal(hasCrown(led, deposed), false);
+  assert.equal(hasCrown(viewOf(RAFT, LED, crashedAt(50))), false);
 });
 
 test('a server is “restarted” until it is elected', () => {
   const line = own => textOf(first(LED.with(0, own), after(viewOf(RAFT, LED, crashedAt(1)))).shelf.role);
   assert.deepEqual([follower(), leader()].map(line), ['status.restarted', '']);
+});
+
+test('a cross and an arrow never share a route', () => {
+  const flight = (id, link, more) => ({id, m: {src: link[0], dst: link[1]}, ...more});
+  const arrow = (id, link) => flight(id, link, {state: 'arrived', hasWake: true});
+  const cross = (id, link, isTold) => flight(id, link, {state: 'lost', isDoomed: true, hasWake: isTold});
+  for (const [name, flights, worded, kept] of [
+    ['sent again', [cross(1, 'ab', true), arrow(2, 'ab')], 0, [2]],
+    ['lost afterwards', [arrow(1, 'ab'), cross(2, 'ab')], 0, [2]],
+    ['the arrow has the words', [arrow(1, 'ab'), cross(2, 'ab')], 1, [1]],
+    ['the cross has the words', [cross(1, 'ab', true), arrow(2, 'ab')], 1, [1]],
+    ['a lost reply', [arrow(1, 'ab'), cross(2, 'ba')], 0, [1]],
+    ['another link', [arrow(1, 'ab'), cross(2, 'ac')], 0, [1, 2]],
+  ]) {
+    const drawn = withoutCrossedArrows(flights, worded);
+    assert.deepEqual(
+      drawn.map(it => it.hasWake && it.id),
+      kept,
+      name,
+    );
+  }
+});
+
+test('a cross ends with its sentence, or when its message gets through, and a crashed bystander gets none', () => {
+  const event = (kind, seq, time, node, body) => ({kind, seq, time, node, body, service: 'raft', why: []});
+  const send = (seq, time) => event('send', seq, time, 'n1', ['n2', 'RequestVote', {}, time + 10]);
+  const end = (kind, seq, time) => event(kind, seq, time, 'n2', [seq - 1]);
+  const lost = [send(1, 10), end('drop', 2, 20)];
+  const crossesIn = (events, from, then) => {
+    const view = viewOf(RAFT, LED);
+    const narration = {from, to: 100, params: {}, subject: []};
+    const beat = {start: 0, narrations: {raft: narration}, segments: []};
+    const player = {beat, index: 0, restsAt: 100, state: {beats: [beat], index: 0}, pace: () => 'read'};
+    const store = {
+      ...{oldest: 1, seqAt: () => 0, viewAt: () => ({...viewOf(RAFT, LED, then), messages: {1: messageOf(events[0])}})},
+      ...{event: seq => events[seq - 1], range: (first, last) => events.slice(first - 1, last)},
+    };
+    const ctx = {lens: RAFT, store, playhead: {directed: true, player}, narrator: {narrationOf: () => narration}};
+    const shown = {view, time: 100, seq: events.length};
+    return tripsOf(ctx, shown, timingOf(ctx, shown)).trips.length;
+  };
+  assert.equal(crossesIn(lost, 20), 1);
+  assert.equal(crossesIn(lost, 21), 0);
+  assert.equal(crossesIn([...lost, send(3, 30), end('deliver', 4, 40)], 20), 0);
+  assert.equal(crossesIn(lost, 20, {down: ['n2']}), 0);
 });

@@ -43,9 +43,14 @@ export function standingBand(scene) {
   return supportersOf(scene, latest).length === latest.members.length ? latest : null;
 }
 
-/** Returns the number to draw on a leader's rim, or 0. It is the size of the leader's band, and without one, the story's
- * latest count if that is this leader's. @param {Scene} scene @param {string} id */
-export function countedFor(scene, id) {
-  const count = [standingBand(scene), countsSoFar(scene).at(-1)].find(it => it?.node === id);
-  return count ? supportersOf(scene, count).length : 0;
+/** Returns the number to draw on a running server's rim. It is the size of that server's band, so that the two agree. Without a
+ * band it is the server's own count, or for the leader of a log, the story's latest count.
+ * @param {Scene} scene @param {string} id @param {number} [own] the count on its shelf */
+export function rimOf(scene, id, own) {
+  const {lens, view} = scene;
+  const isFollower = lens.standing(view.nodes[id].services[lens.service]?.state ?? {}) === 'follows';
+  if (!own && (isFollower || !lens.hasLogShelves)) return undefined;
+  const [band, latest] = [standingBand(scene), countsSoFar(scene).at(-1)];
+  if (band?.node === id) return band.members.length;
+  return own || (latest?.node === id && supportersOf(scene, latest).length) || undefined;
 }

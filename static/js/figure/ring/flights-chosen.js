@@ -27,7 +27,8 @@ import {isOfWave, isRoutine} from '../story/waves.js';
  * How time passes for the messages.
  * @typedef {object} Timing
  * @property {'flying'|'resting'|'arranging'} state
- * @property {number} since messages that have ended before this time are forgotten, unless the sentence is about them
+ * @property {number} since when the sentence on screen began. Messages that have ended before are forgotten, unless it is
+ *   about them
  * @property {number} restsAt when the picture will stand still next
  * @property {boolean} parks whether it stands there for somebody who steps, and who may touch any message that matters
  * @property {number} flow virtual µs in a wall ms
@@ -47,20 +48,19 @@ const MOSTLY_OVER = 0.75;
 const MOST_EVENTS = 400;
 
 /** @param {Ctx} ctx @param {Shown} shown @returns {Timing} */
-export function timingOf({playhead, hands, lens}, {time, playing}) {
+export function timingOf({playhead, hands, lens, store}, {time, playing}) {
   const player = playhead?.directed ? playhead.player : null;
   const flow = player || playing ? (playhead?.flow ?? 0) : 0;
   const isArranging = playhead?.arrangement || hands?.mode === 'arranging';
   const sentences = player?.beat?.narrations;
   const restsAt = sentences ? (player.restsAt ?? time) : Infinity;
   const own = sentences?.[lens.service];
+  const isMidFlight = own?.message && own.to === restsAt && sentAs(store, own.message)?.arrives !== restsAt;
   return {
     state: isArranging ? 'arranging' : flow ? 'flying' : 'resting',
-    since: sentences ? (player.beat?.start ?? time) : time - CROSS_US,
+    since: sentences ? Math.max(player.beat?.start ?? time, own && own.from <= time ? own.from : 0) : time - CROSS_US,
     restsAt,
-    parks: Boolean(
-      own && !own.event && (player?.pace() === 'wait' || player?.state.isBack || (own.message && own.to === restsAt)),
-    ),
+    parks: Boolean(own && !own.event && (player?.pace() === 'wait' || player?.state.isBack || isMidFlight)),
     flow,
   };
 }
@@ -86,10 +86,25 @@ export function tripsOf(ctx, shown, timing) {
       role: isTold ? 'told' : isNews || wave ? 'other' : 'routine',
       mark: end ? '' : markOfMessage(ctx, m),
     };
+    if (!lostIds.includes(m.id) && explainsNothing(ctx, trip, shown, timing)) return [];
     return isTold || (wave && !end) || lasts || isPassing(trip, shown, timing) ? [trip] : [];
   });
   const isSeen = (/** @type {Trip} */ {m, leaves, end}) => end || leaves <= shown.time || m.at > 0;
   return {trips: withoutRepeats(ctx, trips.filter(isSeen), timing), worded: narration?.message || lostIds[0] || 0};
+}
+
+/** Whether a message's cross would explain nothing. That is so if it goes to a crashed server that the sentence does not
+ * name, or if the sentence is not about it and the same type of message has since got through on its link.
+ * @param {Ctx} ctx @param {Trip} trip @param {Shown & {view: View}} shown @param {Timing} timing */
+function explainsNothing({store, lens, narrator}, {m, end, role, isDelayed}, {view, seq}, {state, parks}) {
+  if (end?.kind === 'deliver' || (!end && (state === 'arranging' || parks || isDelayed))) return false;
+  const narration = narrator?.narrationOf(lens.service);
+  const isNamed = m.id === narration?.message || (!narration?.timers && narration?.subject.includes(m.dst));
+  const isToTheDead = ((end && store.viewAt(end.seq)) || view).nodes[m.dst]?.status === 'crashed';
+  if (isToTheDead && narration && !(isNamed && (role === 'told' || !end))) return true;
+  const isRepeat = (/** @type {Message|undefined} */ it) => it?.type === m.type && it.src === m.src && it.dst === m.dst;
+  const later = end && role !== 'told' ? store.range(end.seq + 1, seq) : [];
+  return later.some(e => e.kind === 'deliver' && e.node === m.dst && isRepeat(sentAs(store, endedBy(e))));
 }
 
 /** Whether to draw a message that the story does not mention.

@@ -4,6 +4,7 @@ import {share} from '../../core/reduce.js';
 import {Moment} from '../../lenses/shared/boards/moment.js';
 import {withoutChatter} from './chatter.js';
 import {timingOf, tripsOf} from './flights-chosen.js';
+import {withoutCrossedArrows} from './flights-crosses.js';
 import {atFreePlaces} from './flights-resting.js';
 import {eased, reachedAt} from './flights-way.js';
 import {speakerOf, wordsOf} from './flights-words.js';
@@ -81,7 +82,7 @@ export function airOf(ctx, shown, shot, layout, hovered = 0) {
   // With reduced motion, or while time is stopped, moving messages are not drawn.
   const seen = all.filter(({state}) => !isStill || state !== 'flying');
   const taken = takenBoxes(shot, layout, timing.state === 'arranging');
-  const flights = atFreePlaces(seen, taken, layout);
+  const flights = atFreePlaces(withoutCrossedArrows(seen, worded), taken, layout);
   const speaker = speakerOf(flights, worded, timing);
   const words = speaker && wordsOf(ctx, speaker, flights, taken, {timing, layout});
   const isOnWaitingLine = shot.shelves.waits?.some(it => it.words === words?.text);

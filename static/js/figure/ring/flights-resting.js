@@ -1,5 +1,6 @@
 /** Finds a position for each stationary message, so that it covers no server, cell or label, and can be clicked. */
 
+import {arrowBoxes} from './flights-crosses.js';
 import {boxOf, headOf} from './flights-way.js';
 import {mix, overlaps, shares} from './geometry.js';
 
@@ -68,10 +69,11 @@ function atFreePlace(flight, taken, others, layout) {
 }
 
 /** Moves all stationary messages to free positions. Lost messages are placed first, so that their crosses stay where they were
- * lost, such as at a partition's dividing line.
+ * lost, such as at a partition's dividing line, unless an arrow passes there.
  * @param {Flight[]} flights @param {Box[]} taken @param {Layout} layout @returns {Flight[]} */
 export function atFreePlaces(flights, taken, layout) {
-  const crossed = flights.map(it => (it.state === 'lost' ? atFreePlace(it, taken, [], layout) : it));
+  const arrows = flights.some(({state}) => state === 'lost') ? arrowBoxes(flights) : [];
+  const crossed = flights.map(it => (it.state === 'lost' ? atFreePlace(it, taken, arrows, layout) : it));
   const others = crossed.filter(({state}) => state === 'lost').map(it => boxOf(it, layout));
   const withText = [...taken];
   return crossed.map(flight => {

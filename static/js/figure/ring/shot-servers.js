@@ -5,7 +5,7 @@ import {statusWord} from '../../core/words.js';
 import {unheardIn} from '../../lenses/shared/unheard.js';
 import {roleAt} from '../board/headed.js';
 import {clockText, ringOf} from '../stage/facts.js';
-import {countedFor} from './counted.js';
+import {rimOf} from './counted.js';
 
 /** @import {View} from '../../types.js' */
 /** @import {Cell, Phrase, Shelf, Tone} from '../../lenses/shared/shelf-types.js' */
@@ -85,24 +85,17 @@ export function isSpare({lens, view}, id) {
   return Boolean(lens.isOutsider?.(id, states()));
 }
 
-/** Whether a crashed server led when the story last saw it run, and has not entered a later term since.
- * @param {Scene} scene @param {string} id */
-function ledUntilCrash({lens, view, position}, id) {
-  const eraIn = (/** @type {View} */ it) => lens.era(it.nodes[id].services[lens.service]?.state ?? {});
-  const isBeforeCrash = (/** @type {View} */ {nodes}) =>
-    nodes[id]?.status !== 'crashed' || nodes[id].since !== view.nodes[id].since;
-  const last = position.told.flatMap(({before}) => before ?? []).findLast(isBeforeCrash);
-  return Boolean(!lens.isLeaderless && last && leaders(last, lens).includes(id) && eraIn(view) <= eraIn(last));
-}
+/** Caches the cluster just before each crash, because computing it replays events. @type {WeakMap<object, View|null|undefined>} */
+const viewsBeforeCrash = new WeakMap();
 
-/** Returns the count on a running server's rim. A candidate's comes with its shelf, and a leader's from the story, so that it
- * agrees with the band. @param {Scene} scene @param {string} id @param {Shelf} shelf */
-function rimOf(scene, id, {votes}) {
-  const {lens, view} = scene;
-  if (votes || !lens.hasLogShelves) return votes;
-  return lens.standing(view.nodes[id].services[lens.service]?.state ?? {}) === 'follows'
-    ? undefined
-    : countedFor(scene, id) || undefined;
+/** Whether a crashed server led until it crashed in this story. @param {Scene} scene @param {string} id */
+function ledUntilCrash({lens, view, trace, position}, id) {
+  const first = position.told[0]?.before;
+  if (!first || lens.isLeaderless) return false;
+  const crash = trace.range(first.seq + 1, view.seq).findLast(({kind, node}) => kind === 'crash' && node === id);
+  if (crash && !viewsBeforeCrash.get(crash)) viewsBeforeCrash.set(crash, trace.viewAt?.(crash.seq - 1));
+  // A crash that is still on its way to the room has no event.
+  return leaders(crash ? viewsBeforeCrash.get(crash) : first, lens).includes(id);
 }
 
 /** @param {Scene} scene @param {string} id @param {Shelf} shelf @returns {Server} */
@@ -118,7 +111,7 @@ export function serverOf(scene, id, shelf) {
     status,
     shelf: isDown
       ? {...shelf, role, hasCrown: false, votes: undefined}
-      : {...shelf, role, votes: rimOf(scene, id, shelf)},
+      : {...shelf, role, votes: rimOf(scene, id, shelf.votes)},
     isSubject: id === position.subject[0] && !isDown,
     hasFallenCrown: isDown && ledUntilCrash(scene, id),
     isObserver: Boolean(lens.isObserver?.(id)) || lens.standing(services[lens.service]?.state ?? {}) === 'observes',
