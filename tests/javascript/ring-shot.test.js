@@ -20,6 +20,7 @@ const sceneOf = (more, position, rest) =>
   withCast({
     ...{lens: RAFT, i18n, time: 100, players: {}, requests: {}, timingOut: [], names: {n1: 'n1', n2: 'n2', n3: 'n3'}},
     view: viewOf(RAFT, THREE, more),
+    trace: {range: () => []},
     position: {...NO_PLOT, subject: [], cells: [], ...position},
     ...rest,
   });

@@ -197,7 +197,7 @@ def test_a_crashed_leaders_answer_was_sent_before_the_crash(open_page, served):
     lead = on_lesson(open_page, served, "raft-replication", "answer").lead
     crash_before_first_sentence(lead, "n1")
     go_on(lead, "class.predict.ask", "class.step.votes", "story.go")
-    expect(caption(lead)).to_contain_text("still in flight")
+    expect(caption(lead)).to_contain_text("still reaches")
     go_on(lead, "story.go")
     expect(caption(lead)).to_contain_text("sent its answer before it crashed")
 

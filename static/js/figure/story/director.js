@@ -79,7 +79,8 @@ export function direct(lens, stretch, experiment, isArranged = false) {
   const isOpened = own && saysAction && told.includes(middle[0]) && middle[0].from === experiment.began;
   const arranged = isArranged ? arrangedOpening(experiment, whole) : undefined;
   const opening = isOpened && !arranged ? [] : [arranged ?? openingOf(question, experiment, middle[0] ?? {from: end})];
-  const {client, txn} = middle.at(-1) ?? {};
+  const {client, txn = conclusion.find(it => it.params.txn)?.params.txn} = middle.at(-1) ?? {};
+  if (opening.length && !middle.length && !experiment.asks.length) opening[0].txn ??= txn;
   const ending = {from: end, phase: 'result', client};
   const asker = asked?.request?.client;
   const isAskerTold = asked?.result || conclusion.some(({params}) => params.client === asker);

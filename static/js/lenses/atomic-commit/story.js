@@ -243,8 +243,9 @@ function withoutCoordinator(it) {
     .all('committed', 'aborted')
     .filter(({node, time}) => last.some(m => m.dst === node && m.arrives === time));
   const ask = asks.find(({src}) => !run.before.state(src).blocked && !nodesOf(informed).includes(src));
+  const undecidedUntil = Math.min(run.end, ...it.all('timeout-commits', 'timeout-aborts').map(({time}) => time - 1));
   return [
-    ...cue(hasDecided ? undefined : crash, 'fault', 'commit.crash', {coordinator}, {timers: true, to: run.end}),
+    ...cue(hasDecided ? undefined : crash, 'fault', 'commit.crash', {coordinator}, {timers: true, to: undecidedUntil}),
     ...cue(ask, 'timeout', 'commit.asks', {node: ask?.src}, flying(ask ? [ask] : [])),
     ...cue(guess, 'timeout', 'commit.guesses', {node: guess?.node, txn: it.txn}),
     ...gettingReady(it),

@@ -34,8 +34,10 @@ function decisionIn(kind, write, run, win) {
  * @returns {Sentence|null} */
 export function survivalInWords(kind, answer, run, ending, {wins, label}) {
   const all = wins.map(win => decisionIn(kind, answer.params, run, win));
-  // The deciding election is the first one after which the write's fate no longer changed. Later ones only confirm it.
-  const decision = all[1 + all.findLastIndex(({has}) => has !== (ending === 'yes'))];
+  // Of the elections after which the write's fate no longer changed, the last one's winner is in the picture. With ballots,
+  // only the first one counts, because a value that is known to be chosen is not reported again.
+  const agreeing = all.slice(1 + all.findLastIndex(({has}) => has !== (ending === 'yes')));
+  const decision = agreeing.at(answer.params.isReported ? 0 : -1);
   const isAsRuled = ending === 'open' || [ending, 'either'].includes(answer.truth ?? '');
   const truth = isAsRuled ? answer.truth : undefined;
   const [key, more] = (truth && ofRule(answer, ending, decision)) || ofRun(answer, ending, decision) || [];

@@ -254,7 +254,7 @@ function sameLeader(experiment, kind, leader) {
   const node = nodes.find(id => kind.hasSurplus?.(scene.state(id), scene.state(leader)));
   if (node) return say('rejoined.surplus', {leader, node}, '', {isStatus: true, outcome});
   if (nodes.length)
-    return present(say('rejoined', {...params, nodes}, '', {outcome}), majorityBack(experiment, kind, leader));
+    return present(say('rejoined', {nodes, leader}, '', {outcome}), majorityBack(experiment, kind, leader));
   if (!params.nodes.length && !absent(scene).length) return whatWorks(experiment);
   const joint = lacksOneMajority(scene, leader);
   if (joint) return joint;
