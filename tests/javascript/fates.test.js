@@ -30,7 +30,7 @@ const logsOf = letters =>
 
 test('a write is lost or committed from the moment at which the logs show it', () => {
   const down = ['n1'];
-  for (const [fate, logs, {before, ending, isConfirmed, isLesson, ...more} = {}] of [
+  for (const [fate, logs, {before, ending, phase, isConfirmed, isLesson, ...more} = {}] of [
     [undefined, 'ww-'],
     [undefined, 'WW-'],
     ['unanswered', 'ww-', {down}],
@@ -43,6 +43,8 @@ test('a write is lost or committed from the moment at which the logs show it', (
     ['lost', 'wOO', {down, isLesson: true, before: 'ww-'}],
     ['doomed', 'wOO'],
     [undefined, 'wOO', {before: 'w--', ending: 'OOO'}],
+    [undefined, 'wOO', {before: '-OO'}],
+    ['doomed', 'wOO', {before: '-OO', phase: 'beat.phase.result'}],
     ['doomed', 'wOO', {before: 'wOO', ending: 'OOO'}],
     ['committed', 'wWW', {down}],
     [undefined, 'wWW', {down, isConfirmed: true}],
@@ -53,7 +55,7 @@ test('a write is lost or committed from the moment at which the logs show it', (
     const moment = momentWith(logsOf(logs), isConfirmed ? {answers: [WRITE]} : {pending: WRITE}, more);
     const viewWith = letters => letters && momentWith(logsOf(letters), {}).view;
     if (isLesson) moment.start = moment;
-    const plot = {told: before ? [{before: viewWith(before)}] : [], ending: viewWith(ending)};
+    const plot = {told: before ? [{before: viewWith(before), narration: {phase}}] : [], ending: viewWith(ending)};
     assert.equal(logFates(RAFT_LOG, moment, plot).c1, fate, JSON.stringify([logs, before, ending, more]));
   }
 });

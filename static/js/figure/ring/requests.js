@@ -46,7 +46,7 @@ const rulesOf = (events, id, lens) => events.flatMap(e => (e.node === id && e.se
 export function latestAnswer({lens, i18n, trace, view}, id) {
   if (view.nodes[id].status === 'crashed') return null;
   const rules = rulesOf(trace.range(Math.max(1, view.seq - MOST_EVENTS), view.seq), id, lens);
-  return lens.asked(view.nodes[id].services[lens.client]?.state ?? {}, {rules, before: {}}, i18n);
+  return lens.asked(view.nodes[id].services[lens.client]?.state ?? {}, {rules, before: {}, isWhole: true}, i18n);
 }
 
 /** @param {Ctx} ctx @param {View} view @param {string} id a client
@@ -55,7 +55,8 @@ export function latestAnswer({lens, i18n, trace, view}, id) {
 export function askedBy({lens, store, i18n}, view, id, start) {
   if (view.nodes[id].status === 'crashed') return null;
   const {action, events: latest} = sinceLastAction(store, view);
-  const events = action && start ? [...store.range(start.seq + 1, action.seq), ...latest] : latest;
+  const earlier = action && start ? store.range(start.seq + 1, action.seq) : [];
+  const events = [...earlier.slice(earlier.findIndex(({kind}) => kind === 'command')), ...latest];
   const stateIn = (/** @type {View|null|undefined} */ at) => at?.nodes[id]?.services[lens.client]?.state ?? {};
   if (action && !viewsAt.has(action)) viewsAt.set(action, store.viewAt(action.seq));
   const rules = rulesOf(events, id, lens);

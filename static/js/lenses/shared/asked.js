@@ -9,7 +9,8 @@ import {SEQUENTIAL, requestText, shortPath, shortPrefix} from './znode-requests.
  * @typedef {{request: Phrase[], answer: Phrase[], outcome: 'waiting'|'confirmed'|'refused'|'unknown', isPlain?: boolean}} Asked
  *   isPlain: the answer says no more than the outcome */
 /** A client's state at the latest action, and since then the rules that it has applied and the fields of its messages.
- * @typedef {{before: Fields, rules: Why[], sent?: Fields[]}} Since */
+ * With `isWhole`, any earlier answer counts too.
+ * @typedef {{before: Fields, rules: Why[], sent?: Fields[], isWhole?: boolean}} Since */
 
 /** @param {...string} texts @returns {Phrase[]} */
 const forms = (...texts) => texts.map(text => [{text}]);
@@ -45,12 +46,13 @@ function requestForms(lens, request, i18n) {
 
 /** Of a client that has one request at a time. @param {Lens} lens @param {Fields} state
  * @param {Since} since @param {I18n} i18n @returns {Asked|null} */
-export function askedOfService(lens, {pending, answers}, {rules}, i18n) {
+export function askedOfService(lens, {pending, answers}, {rules, isWhole}, i18n) {
   if (pending) return plainly(requestForms(lens, pending, i18n), 'waiting', i18n);
   const last = answers?.at(-1);
-  if (!last || !rules.some(([rule]) => rule === 'answered')) return null;
+  const answered = rules.findLast(([rule]) => rule === 'answered');
+  if (!last || !(answered || isWhole)) return null;
   const {op, value, result = null} = last;
-  const request = requestForms(lens, last, i18n);
+  const request = requestForms(lens, answered?.[1]?.op?.again ? answered[1].op : last, i18n);
   if (op === 'propose') {
     const answer = inColour(['told', 'told.short'], result, i18n);
     return {request, answer, outcome: result === value ? 'confirmed' : 'refused'};

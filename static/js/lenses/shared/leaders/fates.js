@@ -73,11 +73,12 @@ function lossOf(log, moment, {told, ending}, entries) {
   if (!isLostIn(moment)) return isStruckOut && !holders.some(id => moment.up.includes(id)) ? 'discarded' : undefined;
   if (isStruckOut || !holders.length) return 'lost';
   // While servers still have it, its loss is a forecast. A lesson or a class may ask for that, and a story may yet show it.
-  const willBeStruckOut = ending && holdersIn(new Scene(ending, moment.lens)).length < holders.length;
-  if (moment.start || moment.lens.hidesCounts || (willBeStruckOut && past.length && !isLostIn(past[0])))
-    return undefined;
+  if (moment.start || moment.lens.hidesCounts) return undefined;
+  const isNews = past.length > 0 && !(holdersIn(past[0]).length && isLostIn(past[0]));
+  if (isNews && ending && holdersIn(new Scene(ending, moment.lens)).length < holders.length) return undefined;
   const hasRun = (/** @type {string} */ id) => [moment, ...past].every(({view}) => view.nodes[id].status !== 'crashed');
-  return holders.some(hasRun) ? 'doomed' : 'lost';
+  if (!holders.some(hasRun)) return 'lost';
+  return !isNews || told.some(({narration}) => narration.phase === 'beat.phase.result') ? 'doomed' : undefined;
 }
 
 /** @param {Log} log @param {Moment} moment @param {Plot} plot @param {string} id @param {Fields} s @returns {Fate|undefined} */
