@@ -114,13 +114,15 @@ function ofStanding({role, hasCrown = false, votes = 0}, id, pic) {
   const words = role.map(({text}) => text).join('');
   const ballot = (s.role === 'leader' || s.role === 'candidate' ? s.ballot : s.promised) ?? {};
   const era = s.currentTerm ?? s.currentEpoch ?? `${ballot.round}.${ballot.node}`;
-  const named = /\d\S*$/.exec(words)?.[0];
+  const voted = /^voted for (\S+)$/.exec(words)?.[1];
+  const named = !voted && /\d\S*$/.exec(words)?.[0];
   const counted = s.promises ? Object.keys(s.promises) : isZab(pic) ? Object.values(s.votes).filter(it => it.leader === id) : s.votes;
   const phase = isZab(pic) ? {discovery: 'discovery', synchronization: 'syncing'}[s.phase] : undefined;
   const hasOtherEpoch = isZab(pic) && pic.running.some(it => it.s.currentEpoch !== era) && !phase;
   return broken(id, {
     'its role is named': isZab(pic) ? words.startsWith(s.role.toUpperCase()) : /leader|candidate/.exec(words)?.[0] === /leader|candidate/.exec(s.role)?.[0],
     'its era is true': !named || named === `${era}`,
+    'its vote is true': !voted || voted === s.votedFor,
     'its phase is named, unless its epoch decides an election': /discovery|syncing/.exec(words)?.[0] === phase || (s.phase === 'discovery' && named),
     'its epoch is named where epochs differ': !hasOtherEpoch || named,
     'its promise is named': !ballot.round || named,
