@@ -6,7 +6,7 @@ import {diskCell} from '../../static/js/figure/disk-cell.js';
 import {standingRefusals} from '../../static/js/figure/story/refusals.js';
 import {unconcluded} from '../../static/js/figure/unconcluded.js';
 import paxos from '../../static/js/lenses/paxos.js';
-import {outbidding, refusers} from '../../static/js/lenses/paxos/causes.js';
+import {comparisonOf, refusers} from '../../static/js/lenses/paxos/causes.js';
 import {refusalWords, withCauses} from '../../static/js/lenses/raft/causes.js';
 import {leader, lens, server} from './hand-made-raft.js';
 import {Written} from './hand-made-traces.js';
@@ -15,18 +15,19 @@ import {NO_PLOT, i18n, lensOf, momentOf, viewOf} from './hand-made.js';
 const STORY = {...NO_PLOT, told: [{before: {seq: 0}}]};
 
 test('a refusal stands until its sender says yes or an end crashes, and only those to one server are drawn', () => {
-  const standing = (replies, down = []) => {
+  const standing = (replies, down = [], named = []) => {
     const trace = new Written('raft');
     for (const [src, dst, answer] of replies.map(it => it.split(' ')))
       trace.send(src, dst, 'RequestVoteReply', {voteGranted: answer === 'yes'});
     const view = viewOf(lens, [{}, {}, {}], {down, clients: {c1: {}}});
-    return String(standingRefusals(trace.events, lens, view).map(({src}) => src));
+    return String(standingRefusals(trace.events, lens, view, named).map(({src}) => src));
   };
   assert.equal(standing(['n2 n1 no', 'n3 n1 no']), 'n2,n3');
   assert.equal(standing(['n2 n1 no', 'n3 n1 yes']), 'n2');
   assert.equal(standing(['n2 n1 no', 'n2 n1 yes']), '');
   assert.equal(standing(['n2 n1 no', 'n2 n3 yes']), 'n2');
   assert.equal(standing(['n2 n1 no', 'n3 n2 no']), 'n3');
+  assert.equal(standing(['n2 n1 no', 'n3 n2 no'], [], ['n1']), 'n2');
   assert.equal(standing(['n2 n1 no', 'n3 n1 no'], ['n3']), 'n2');
   assert.equal(standing(['n2 n1 no'], ['n1']), '');
   assert.equal(standing(['n2 c1 no']), '');
@@ -90,18 +91,28 @@ test('a Nack compares ballots of one instance only', () => {
   assert.deepEqual([high, low, {...high, decree: 1}].map(key), ['paxos.Nack.lower', 'Nack', 'Nack']);
 });
 
-test('what has stopped a proposer shows while it backs off', () => {
-  const events = [
-    ['n2', 'accept-refused', {proposer: 'n1', ballot: low, promised: high}],
-    ['n1', 'abandon', {ballot: low, higher: high}],
-  ];
+test('the promise that has stopped a proposer shows while it backs off', () => {
+  const events = [['n2', 'accept-refused', {proposer: 'n1', ballot: low, promised: high}]];
   const shown = (phase, ballot) => {
     const moment = momentOf(PAXOS, [{phase, ballot}, {promised: high}], {events});
-    return [refusers(moment, STORY), outbidding(moment, STORY)?.from];
+    return refusers(moment, STORY);
   };
-  assert.deepEqual(shown('backing-off', low), [['n2'], 'n2']);
-  assert.deepEqual(shown('prepare', low), [[], undefined]);
-  assert.deepEqual(shown('backing-off', {...low, round: 2}), [[], undefined]);
+  assert.deepEqual(shown('backing-off', low), ['n2']);
+  assert.deepEqual(shown('prepare', low), []);
+  assert.deepEqual(shown('backing-off', {...low, round: 2}), []);
+});
+
+test('a proposer that picks among reported values shows which ballot was higher', () => {
+  const ballot = {round: 2, node: 'n1'};
+  const shown = (other, now = ballot) => {
+    const promises = {n1: null, n2: other, n3: {ballot: high, value: 'blue'}};
+    const events = [['n1', 'adopt', {ballot, value: 'blue', highest: high}]];
+    const found = comparisonOf(momentOf(PAXOS, [{phase: 'accept', ballot: now, promises}], {events}), STORY);
+    return found && `${found.from} > ${found.to}`;
+  };
+  const red = {ballot: low, value: 'red'};
+  assert.equal(shown(red), 'n3 > n2');
+  assert.deepEqual([shown({...red, value: 'blue'}), shown(null), shown(red, {...ballot, round: 3})], Array(3).fill());
 });
 
 test('a crashed server shows the last value on its disk', () => {

@@ -97,18 +97,20 @@ function valueShelf(moment, whole, id) {
   };
 }
 
-/** Returns a node's cells with only its state, without the labels that explain how it got there. A crashed node's cells show
+/** Returns a node's cells with only its state, without the labels that explain how it got there, unless
+ * that has decided the outcome. A crashed node's cells show
  * its disk. Only the bold part of its role is kept, because the rest was in its memory.
  * @param {Shelf} shelf @param {boolean} isCrashed @returns {Shelf} */
 function stateShelf(shelf, isCrashed) {
   return {
     ...(isCrashed ? {role: shelf.role.filter(({tone}) => tone)} : shelf),
-    cells: shelf.cells.map(({key, text, look, tone, icon}) => ({
+    cells: shelf.cells.map(({key, text, look, tone, icon, decides, note, label}) => ({
       key,
       text,
       look,
       tone,
       icon: icon === 'lock' ? icon : undefined,
+      ...(decides && {decides, note: note ?? label}),
     })),
   };
 }

@@ -71,18 +71,19 @@ function mayStay({m, role, end}, {focus, subject, parts, measures, isAsked}) {
 
 /** Returns the ids of the step's refusals that still stand, if they concern the servers in focus. A lesson that shows only
  * values has not explained them yet. @param {AuthoredBeat} beat @param {Ctx} ctx @param {Shown & {view: View}} shown */
-function refusalsIn({since, focus}, {lens, store}, {view, seq}) {
+function refusalsIn({since, focus, subject}, {lens, store}, {view, seq}) {
   if (lens.isValuesOnly) return [];
   const events = store.range(Math.max(store.oldest, since + 1, seq - MOST_EVENTS), seq);
   const isInFocus = (/** @type {Message} */ {src, dst}) => !focus.length || focus.includes(src) || focus.includes(dst);
-  return standingRefusals(events, lens, view).flatMap(m => (isInFocus(m) ? [m.id] : []));
+  return standingRefusals(events, lens, view, subject).flatMap(m => (isInFocus(m) ? [m.id] : []));
 }
 
-/** Whether a message is a yes between servers with logs that the sentence does not name. The shelves and the band show what it
- * says, and its words would pass for the cause of what the sentence tells.
+/** Whether a message is a yes between servers that the sentence does not name, where shelves of logs or of values show what
+ * it says. There its words would pass for the cause of what the sentence tells.
  * @param {Trip} trip @param {AuthoredBeat} beat @param {Ctx} ctx @param {{view: View}} shown */
 function isSpent({m, end}, {subject, isAsked}, {lens}, {view}) {
-  if (!lens.hasLogShelves || end || m.held || isAsked || view.nodes[m.dst]?.client) return false;
+  const isOnShelves = lens.hasLogShelves || (lens.isValuesOnly && !lens.isStore);
+  if (!isOnShelves || end || m.held || isAsked || view.nodes[m.dst]?.client) return false;
   const {reply, ok} = lens.message(m);
   return reply && ok && !(subject.includes(m.src) && subject.includes(m.dst));
 }

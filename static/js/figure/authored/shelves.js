@@ -159,7 +159,8 @@ function remarkOf(beat, followed) {
   const {moment, board} = followed;
   const {lens, view, members, i18n} = moment;
   if (beat.parts.includes('remark')) return board?.money?.notes[0]?.text ?? board?.remark?.text;
-  const refusing = members.find(id => noteOf(id, beat, followed)?.tone === 'bad');
+  const isRefusal = (/** @type {Note|undefined} */ note) => note?.tone === 'bad' && !note.isOfNode;
+  const refusing = members.find(id => isRefusal(noteOf(id, beat, followed)));
   const reason = refusing && noteOf(refusing, beat, followed)?.sub;
   if (reason) return `${refusing}: ${reason}`;
   const strength = beat.measures.includes('votes') && !lens.hidesCounts && strengthOf(view, lens, members);

@@ -3,6 +3,7 @@
  * majority, are taken from the protocol's generated story, and refusals from the run. */
 
 import {bodyOf, endedBy} from '../../core/events.js';
+import {messageOf} from '../../core/reduce.js';
 import {cellsOf, columnOf} from '../pointers.js';
 import {endOf, movementMs, msUntil} from './motion.js';
 import {ownStory} from './own.js';
@@ -28,19 +29,22 @@ function hastened(beat) {
   return {...beat, segments: beat.segments.map(([to, speed]) => [to, speed * factor])};
 }
 
-/** Returns the id of the last message delivered in `run` that has the type and link that a sentence points at. If none was
- * delivered, returns the id of the last such message that was lost, or else of one in flight. A sentence that points at no
- * message gets the refusal that stands at its end. Without one, returns 0.
- * @param {string[]} pointers @param {Run} run @param {Run} whole */
-function messageIn(pointers, run, whole) {
+/** Returns the id of the message that gets a sentence's words, or 0. Of those with the type and link that the sentence points at,
+ * that is the last one delivered in `run`, or else lost, or else in flight. A heartbeat counts only if nothing else matches. A
+ * sentence that points at no message gets the refusal that stands at its end.
+ * @param {string[]} pointers @param {string[]} subject @param {Run} run @param {Run} whole */
+function messageIn(pointers, subject, run, whole) {
   const [src, dst] = pointers.find(it => it.includes('->'))?.split(/\s*->\s*/) ?? [];
   const type = pointers.find(it => whole.sent.some(m => m.type === it));
   const {view, flying} = run.sceneAt(run.end);
-  if (!type && !src) return standingRefusals(run.events, run.lens, view).at(-1)?.id ?? 0;
+  if (!type && !src) return standingRefusals(run.events, run.lens, view, subject).at(-1)?.id ?? 0;
+  const sent = whole.events.filter(({kind}) => kind === 'send').map(messageOf);
+  const named = sent.filter(m => (!type || m.type === type) && (!src || (m.src === src && m.dst === dst)));
   const idsOf = (/** @type {string} */ kind) => run.events.filter(it => it.kind === kind).map(endedBy);
-  const named = whole.sent.filter(m => (!type || m.type === type) && (!src || (m.src === src && m.dst === dst)));
-  const lastOf = (/** @type {string} */ kind) => named.findLast(({id}) => idsOf(kind).includes(id))?.id;
-  return lastOf('deliver') ?? lastOf('drop') ?? named.findLast(m => flying.some(({id}) => id === m.id))?.id ?? 0;
+  const ranked = [flying.map(({id}) => id), idsOf('drop'), idsOf('deliver')].flatMap(ids =>
+    named.filter(({id}) => ids.includes(id)),
+  );
+  return (ranked.findLast(m => !run.lens.message(m).small) ?? ranked.at(-1))?.id ?? 0;
 }
 
 /** Returns the tally (`slots`, `band`) and the transaction that the protocol's generated story has come to at a time. The
@@ -80,7 +84,7 @@ function narrationOf(said, pointers, run, whole) {
     params: {},
     phase: 'beat.phase.story',
     subject,
-    message: messageIn(pointers, run, whole),
+    message: messageIn(pointers, subject, run, whole),
     timers: pointers.includes('timers'),
     board: true,
     client: pointers.find(name => view.nodes[name]?.client),

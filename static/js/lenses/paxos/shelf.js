@@ -5,7 +5,7 @@ import {compare, decreeOf} from '../shared/ballot-order.js';
 import {Scene} from '../shared/scene.js';
 import {shortText} from '../values.js';
 import {pollsOf, presentDecree} from './ballots.js';
-import {outbidding, refusers} from './causes.js';
+import {comparisonOf, refusers} from './causes.js';
 import {proposalFates} from './fates.js';
 import {acceptorsOf} from './situations.js';
 import {toneOf} from './tones.js';
@@ -33,7 +33,7 @@ export function shelves(moment, plot) {
   // Name the instance. Otherwise a later instance's value would seem to replace a value that is already chosen.
   const remark = instance.decree ? moment.i18n.t('board.paxos.decree', {decree: instance.decree + 1}) : undefined;
   const fates = proposalFates(moment, servers, Boolean(decided && !instance.wasOver(decided.ballot)));
-  return {servers, hasLabels: true, remark, fates, comparison: outbidding(moment, plot)};
+  return {servers, hasLabels: true, remark, fates, comparison: comparisonOf(moment, plot)};
 }
 
 /** Returns the cell that is drawn on an Accept in flight, with its ballot and value. Other messages get null.

@@ -5,7 +5,7 @@ import {votersOf} from '../raft/situations.js';
 /** @import {Fields} from '../../types.js' */
 /** @import {Moment} from '../shared/boards/moment.js' */
 /** @import {Operation} from '../shared/boards/types.js' */
-/** @typedef {{label: string, node: string, need: number, names: string[]}} Slots */
+/** @typedef {{label: string, node: string, need: number, names: string[], entry?: {place: number, era: number}}} Slots */
 
 /** @param {string} label @param {string} node @param {number} need @param {string[]} names @returns {Slots} */
 const slots = (label, node, need, names) => ({
@@ -36,7 +36,7 @@ function raft(moment, {election, about: {node, leader, index} = {}}) {
   if (s.log[index - 1 - (moment.lens.compacted?.(s) ?? 0)]?.term !== s.currentTerm) return null; // its copies commit nothing
   const holders = voters.filter((/** @type {string} */ peer) => peer === id || s.matchIndex?.[peer] >= index);
   const order = applied(moment, id, 'append-confirmed').flatMap(it => (it.index >= index ? [it.peer] : []));
-  return slots('copies', id, need, inOrder(holders, [id, ...order]));
+  return {...slots('copies', id, need, inOrder(holders, [id, ...order])), entry: {place: index, era: s.currentTerm}};
 }
 
 /** In an election the cards say more than a count. @param {Moment} moment @param {Operation} operation */
@@ -60,11 +60,14 @@ function multiPaxos(moment, {about: {candidate, leader, slot} = {}}) {
   return counted ? slots('acceptances', leader, need, counted) : null;
 }
 
-/** @param {Moment} moment @param {Operation} operation */
+/** The majority that has promised explains the proposal, until a majority has accepted it.
+ * @param {Moment} moment @param {Operation} operation */
 function paxos(moment, {failed, about: {node, promises, acceptances} = {}}) {
   if (failed) return null;
   const need = moment.lens.majority(moment.lens.voters?.(moment.members.map(id => moment.state(id))) ?? 0);
-  return acceptances ? slots('acceptances', node, need, acceptances) : slots('promises', node, need, promises);
+  return acceptances?.length >= need
+    ? slots('acceptances', node, need, acceptances)
+    : slots('promises', node, need, promises);
 }
 
 /** Once it has decided, or crashed, a coordinator counts no more. @param {Moment} moment @param {Operation} operation */
