@@ -47,14 +47,19 @@ function messageIn(pointers, subject, run, whole) {
   return (ranked.findLast(m => !run.lens.message(m).small) ?? ranked.at(-1))?.id ?? 0;
 }
 
-/** Returns the tally (`slots`, `band`) and the transaction that the protocol's generated story has come to at a time. The
- * picture draws the tally for as long as its fact holds.
- * @param {number} end @param {Cue[]} cues */
-function countedAt(end, cues) {
+/** Returns the tally (`slots`, `band`) and the transaction that the protocol's generated story has come to at the end of a run.
+ * The picture draws the tally for as long as its fact holds. A crash begins a new episode, which has none of the earlier ones.
+ * @param {Run} run */
+function countedIn(run) {
+  const {end, events} = run;
+  const cues = ownStory(run) ?? [];
+  const crashed = events.findLast(({kind}) => kind === 'crash')?.time ?? 0;
   const due = cues.filter(({from}) => from <= end);
   const lastChange = (/** @type {Cue} */ {from, slots}) =>
     Math.max(from, ...(slots?.names ?? []).map(([, time]) => time));
-  const tallies = due.filter(it => it.slots || it.band).sort((a, b) => lastChange(a) - lastChange(b));
+  const tallies = due
+    .filter(it => (it.slots || it.band) && lastChange(it) >= crashed)
+    .sort((a, b) => lastChange(a) - lastChange(b));
   const {slots, band} = tallies.at(-1) ?? {};
   return {slots, band, txn: due.findLast(it => it.txn)?.txn};
 }
@@ -107,8 +112,7 @@ export function claimPlan({store, lenses, lens}, origin, future) {
   const whole = new Run(lenses.onStage(lens), stretch);
   const narrations = said.map((event, i) => {
     const run = whole.part(said[i - 1]?.time ?? began, event.time);
-    const cues = ownStory(whole.part(began - 1, event.time)) ?? [];
-    return {...narrationOf(event, steps[i].point ?? [], run, whole), ...countedAt(event.time, cues)};
+    return {...narrationOf(event, steps[i].point ?? [], run, whole), ...countedIn(whole.part(began - 1, event.time))};
   });
   return {
     beats: beatsOf({[lens.service]: narrations}, began, flightsIn(stretch, lenses), store.transport.speed).map(
