@@ -145,6 +145,11 @@ test('a remark says why nobody is served', () => {
   );
 });
 
+test('a remark says that no side of a partition has a majority', () => {
+  const remark = sides => shown(voting('n1', [1, 1], [1, 1], [1, 1], [1, 1]), {sides}).remark;
+  assert.deepEqual([remark('n1 n2|n3 n4'), remark('n1 n2 n3|n4')], ['shelf.no-side', undefined]);
+});
+
 test('of the votes, only a sentence’s wave to running servers and delayed ones are drawn', () => {
   const trips = [
     ['Notification', 'n1', 'n2', 'told'],
@@ -159,6 +164,19 @@ test('of the votes, only a sentence’s wave to running servers and delayed ones
   assert.deepEqual(drawn({chatter: 'Notification'}), [1, 5, 6]);
   assert.deepEqual(drawn({chatter: 'Notification', comparison: {}}), [5, 6]);
   assert.deepEqual(drawn({}), [1, 2, 3, 4, 5, 6]);
+});
+
+test('sessions have no label and take no write’s cell, and a child znode reads as its name and data', () => {
+  const create = (path, text) => ({txn: 'create', path, data: btoa(text)});
+  const labels = (...bodies) => {
+    const log = bodies.map((body, i) => ({zxid: zxid(1, i + 1), command: {...logOf(1)[0].command, body}}));
+    const {cells} = shown([member('leading', {log})], {}, {outline: {opening: null, rests: [], spare: 1}}).servers.n1;
+    return cells.map(({label, shortLabel}) => [label, shortLabel].filter(Boolean).join('|'));
+  };
+  const writes = [create('/a', '1'), create('/a/en', 'Hello'), create('/a/b', 'far too long')];
+  assert.deepEqual(labels(...writes, {txn: 'closeSession'}), ['en=Hello|Hello', '…/b', '']);
+  assert.deepEqual(labels(...writes), ['en=Hello|Hello', '…/b', '']);
+  assert.deepEqual(labels(create('/a', '1'), {txn: 'createSession'}, create('/b', '')), ['', '/b|b', '']);
 });
 
 test('a vote is outlined if a living server shares it, and counted from two on', () => {

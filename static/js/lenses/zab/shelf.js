@@ -8,6 +8,7 @@ import {electionShelves, isElection, latecomerShelves, shownVoteFor} from './ele
 import {ZAB_LOG} from './log.js';
 import {votersOf} from './situations.js';
 import {decidingField, meritsOf} from './votes.js';
+import {isOfSession, withZnodeLabel} from './znode-labels.js';
 
 /** @import {Fields, I18n, Message} from '../../types.js' */
 /** @import {Moment} from '../shared/boards/moment.js' */
@@ -81,12 +82,14 @@ function logShelves(story) {
   const all = story.shelves();
   const servers = Object.entries(all.servers).map(([id, {cells, log = [], ...shelf}]) => {
     const note = causeOf(story, id);
-    return [id, {...shelf, cells: withNote(cells, cells[1].key, note), log: withNote(log, cells[0].key, note)}];
+    const labelled = (/** @type {Cell} */ cell) => withZnodeLabel(cell, story.now.at(id, Number(cell.key))?.op);
+    const [few, whole] = [cells, log].map(row => row.map(labelled));
+    return [id, {...shelf, cells: withNote(few, cells[1].key, note), log: withNote(whole, cells[0].key, note)}];
   });
   return {...all, servers: Object.fromEntries(servers)};
 }
 
-/** Returns why the ensemble serves nobody: too few voters are up, or the sentence's client has come during an election.
+/** Returns why the ensemble serves nobody: too few voters are up or together, or the sentence's client has come during an election.
  * @param {LogShelves} story */
 function remarkOf(story) {
   const {moment, told} = story;
@@ -94,11 +97,21 @@ function remarkOf(story) {
   if (lens.hidesCounts || lens.isUnconcluded) return undefined;
   const voters = votersOf(moment);
   const count = {have: voters.filter(id => moment.up.includes(id)).length, of: voters.length};
-  if (count.have < lens.majority(count.of) && !lens.described.mutant)
-    return `${i18n.t('stage.side.voters', count)} · ${i18n.t('stage.side.few')}`;
+  const need = lens.described.mutant ? 0 : lens.majority(count.of);
+  if (count.have < need) return `${i18n.t('stage.side.voters', count)} · ${i18n.t('stage.side.few')}`;
+  if (moment.sides && moment.largest(voters) < need) return i18n.t('board.shelf.no-side');
   const isAboutClient = moment.waiting.some(({client}) => client === told.at(-1)?.subject[0]);
   const isLeaderless = moment.up.every(id => moment.state(id).phase !== 'broadcast');
   return isAboutClient && isLeaderless ? i18n.t('board.shelf.no-service') : undefined;
+}
+
+/** Returns the plot without empty cells for coming writes, if the logs end with a session's entry when the story begins. The
+ * shelves would otherwise have room for one write at most. @param {Plot} plot @param {Moment} moment @returns {Plot} */
+function withRoomForWrites(plot, {view, lens, members}) {
+  const {outline} = plot;
+  const {nodes} = outline?.opening ?? view;
+  const newest = members.map(id => nodes[id]?.services[lens.service]?.state.log?.at(-1)?.command);
+  return outline && newest.some(isOfSession) ? {...plot, outline: {...outline, spare: 0}} : plot;
 }
 
 /** @param {Moment} moment @param {Plot} plot @returns {Shelves} */
@@ -106,7 +119,7 @@ export const shelves = (moment, plot) => ({...heldBy(moment, plot), fates: logFa
 
 /** @param {Moment} moment @param {Plot} plot @returns {Shelves} */
 function heldBy(moment, plot) {
-  const story = new LogShelves(moment, plot, ZAB);
+  const story = new LogShelves(moment, withRoomForWrites(plot, moment), ZAB);
   const shown = isElection(story) ? electionShelves(story) : (latecomerShelves(story) ?? logShelves(story));
   return {...shown, remark: remarkOf(story), ...(story.told.length > 0 && {chatter: 'Notification'})};
 }
