@@ -1,6 +1,6 @@
 /** Draws the comparison that decides: an arrow from the winner to the server that it beats, with words such as “zxid 1.7 > 1.6”. */
 
-import {along, pathBehind, step} from './geometry.js';
+import {along, lengthOf, pathBehind, step} from './geometry.js';
 import {group, stroke} from './marks.js';
 import {around} from './placing.js';
 import {routeOf} from './routes.js';
@@ -21,9 +21,10 @@ export function comparisonLabels({shelves: {comparison}}, layout) {
   if (!comparison || !route.length) return [];
   const size = layout.sizes.valueType;
   const [width, height] = [widthOf(comparison.words, size, BOLD) + 4, LINE_EM * size];
-  // Between rows, the arrow is so short that the words would hide it.
-  const aside = layout.isLined ? width / 2 + 2 * layout.sizes.disc : 0;
-  const onArrow = [0.5, 0.4, 0.6, 0.3, 0.7].map(share => along(route, share)).map(({x, y}) => ({x: x + aside, y}));
+  // The words would hide a short arrow, so they stand beside one between rows, and above any other.
+  const dx = layout.isLined ? width / 2 + 2 * layout.sizes.disc : 0;
+  const dy = !dx && lengthOf(route) < width + 4 * HEAD_PX ? -height : 0;
+  const onArrow = [0.5, 0.4, 0.6, 0.3, 0.7].map(at => along(route, at)).map(({x, y}) => ({x: x + dx, y: y + dy}));
   const places = [...onArrow, ...around(onArrow[0], 0.3 * layout.sizes.disc, 16)];
   const shapes = [textShape(comparison.words, {size, weight: BOLD})];
   return [{key: 'comparison', kind: 'comparison', width, height, places, shapes}];

@@ -72,7 +72,10 @@ function electionCells(story, id) {
       ...(holds && {tone: story.toneOf(stake), foot: stake.title}),
       ...(note && {note}),
     },
-    fieldCell('myid', String(myid), 0.28, i18n),
+    {
+      ...fieldCell('myid', String(myid), 0.28, i18n),
+      ...(moment.lens.isObserver?.(id) && {note: i18n.t('board.shelf.observer')}),
+    },
     {...fieldCell('vote', vote, 0.3, i18n), ...(isShared && {look: 'outline', tone: 'good'})},
   ];
 }

@@ -141,7 +141,7 @@ function election(run, won) {
 function candidacy(run, won, better) {
   const {node} = won;
   const looks = ofVoters(run, 'look-for-leader', won).findLast(it => it.node === node);
-  if (!looks) return [];
+  if (!looks || !keepsVote(run, looks, won)) return [];
   const votes = flying(run.wave(looks, 'Notification'), [better[0]?.params.node]);
   const zxid = zxidText(run.sceneAt(looks.time).state(node).lastProcessed);
   return cue(looks, 'candidate', 'zab.looks', {node, zxid}, {...votes, isDetail: better.length > 0});
@@ -192,7 +192,8 @@ function comparison(run, won, since) {
   const moves = run.sent
     .filter(m => m.type === 'Notification' && m.fields.leader === leader && m.time >= since && m.time <= won.time)
     .map(({src, time}) => ({node: src, time}))
-    .filter(({node, time}) => node !== leader && voters.includes(node) && isNewVote(run, node, time, leader));
+    .filter(({node, time}) => node !== leader && voters.includes(node) && isNewVote(run, node, time, leader))
+    .filter(move => keepsVote(run, move, won));
   const behind = moves.filter(reasonOf);
   const larger = behind.find(({node}) => voters.indexOf(node) > voters.indexOf(leader));
   const tied = moves.find(move => !reasonOf(move) && move.time !== larger?.time);
@@ -205,6 +206,13 @@ function comparison(run, won, since) {
     return cue(moved, 'votes', `zab.better${reasonOf(moved)}`, {node, leader}, more);
   });
 }
+
+/** Whether a server votes for nobody but the winner from a time on, so that a sentence about its vote stays true.
+ * @param {Run} run @param {{node: string, time: number}} since @param {Applied} won */
+const keepsVote = (run, {node, time}, won) =>
+  run.sent
+    .filter(m => m.type === 'Notification' && m.src === node && m.time > time && m.time <= won.time)
+    .every(({fields}) => fields.leader === won.node);
 
 /** Whether a server that looks for a leader changes its vote to this one. @param {Run} run @param {string} node
  * @param {number} time @param {string} leader */
