@@ -24,7 +24,7 @@ const PLACES = {
   zab(s, {text, label, look}) {
     const txn = s.log.find(({zxid}) => zxidText(zxid) === text);
     if (!txn) return {isCompacted: look !== 'empty' && s.snapshot.zxid > 0};
-    const isLabelled = txn.command.body ? label.includes(txn.command.body.path ?? '') : says(label, {text: spelled(txn.command)});
+    const isLabelled = txn.command.body ? label.includes(txn.command.body.path ?? '') || label.startsWith(`${txn.command.body.path.split('/').at(-1)}=`) : says(label, {text: spelled(txn.command)});
     return {text: isLabelled ? text : 'another label', isKnown: txn.zxid <= s.committed};
   },
 };

@@ -9,14 +9,17 @@ import {BOLD, fitted, LINE_EM, REGULAR, textShape, widthOf} from './text.js';
 /** @import {Layout, Shot} from './types.js' */
 
 /** Returns a column's title: the one that the protocol's lens gives, or else the label that all the column's cells share.
- * @param {Shot} shot @param {number} i */
-function titleOf({servers, shelves}, i) {
+ * @param {Shot} shot @param {number} i @param {(label: string) => boolean} fits */
+function titleOf({servers, shelves}, i, fits) {
   const {shelf: columns} = fullest({servers});
   if (columns.log && shelves.columns?.[i]) return shelves.columns[i];
   const {key} = wholeCells(columns)[i];
   const cellOf = (/** @type {Shot['servers'][0]} */ {shelf}) =>
     shelf.cells.length < columns.cells.length ? shelf.cells.find(it => it.key === key) : wholeCells(shelf)[i];
-  const labels = new Set(servers.flatMap(server => cellOf(server)?.label ?? []));
+  const cells = servers.flatMap(server => cellOf(server) ?? []);
+  const labels = new Set(
+    cells.flatMap(({label, shortLabel}) => (shortLabel && !fits(label ?? '') ? shortLabel : (label ?? []))),
+  );
   return labels.size === 1 && columns.cells.length > 1 ? [...labels][0] : '';
 }
 
@@ -27,8 +30,9 @@ export function titleLabels(shot, {seats, sizes}) {
   const y = Math.min(first.card.top, first.role.y < first.y ? first.role.y - height / 2 : Infinity) - height / 2 - 1;
   const {id, shelf} = fullest(shot);
   return wholeCells(shelf).flatMap(({key}, i) => {
-    const [title, place] = [titleOf(shot, i), seats[id].cells[key]];
-    if (!title || !place) return [];
+    const place = seats[id].cells[key];
+    const title = place && titleOf(shot, i, label => widthOf(label, sizes.leastType) <= place.width);
+    if (!title) return [];
     const {words, size, width} = fitted(title, place.width + sizes.gap, {
       size: sizes.labelType,
       least: sizes.leastType,

@@ -15,6 +15,13 @@ import {fitted, REGULAR, SEMIBOLD, textShape, widthOf} from './text.js';
 /** The width of the alarm clock icon, including the space after it. */
 const ALARM_EM = 1.3;
 
+/** Returns a cell with its short label, if it has one and is too narrow for the other.
+ * @param {Cell} cell @param {Seat} seat @param {Sizes} sizes @returns {Cell} */
+function withFittingLabel(cell, seat, {leastType}) {
+  const {key, label = '', shortLabel} = cell;
+  return shortLabel && widthOf(label, leastType) > seat.cells[key].width ? {...cell, label: shortLabel} : cell;
+}
+
 /** Returns the width available to each cell's label. If the highlighted entry's label is too wide, such as a znode's path on a
  * phone, it takes the space of its neighbours, which then get no labels.
  * @param {Cell[]} cells @param {Seat} seat @param {Sizes} sizes @returns {Record<string, {dx: number, room: number}>} by key */
@@ -84,10 +91,11 @@ export function shelfShapes(server, {shelves}, {seats, sizes, isLined}) {
   const seat = seats[server.id];
   const cells = drawnCells(server.shelf, seat, isLined);
   const hasLabels = seat.shelf.bottom - seat.shelf.top > sizes.cellHeight + 1;
-  const rooms = hasLabels ? labelRooms(cells, seat, sizes) : {};
+  const labelled = cells.map(cell => withFittingLabel(cell, seat, sizes));
+  const rooms = hasLabels ? labelRooms(labelled, seat, sizes) : {};
   const all = isLined ? wholeCells(server.shelf) : cells;
   const hasEarlier = isLined ? cells[0] !== all[0] : Boolean(shelves.hasEarlier);
-  const shapes = cells.map(cell => {
+  const shapes = labelled.map(cell => {
     const {x, y, width} = seat.cells[cell.key];
     const isCentred = hasLabels && cells.length === 1 && !cell.label;
     const lift = isCentred ? labelHeight(sizes) / 2 : 0;

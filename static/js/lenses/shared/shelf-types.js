@@ -24,6 +24,7 @@
  * @property {boolean} [isAfterFold] whether positions of the log are left out before it. An ellipsis shows that
  * @property {number} [share] its part of the shelf's width, from 0 to 1. Cells without one are equally wide
  * @property {string} [label] over the cell, such as “last zxid” or “voted yes”
+ * @property {string} [shortLabel] takes the label's place in a log's cell that is too narrow for it
  * @property {string} [foot] under the cell, such as “term 2”. A note, a verdict or a discarded entry takes its place
  * @property {'lock'|'alarm'} [icon] a padlock before the text, or an alarm clock before the label
  * @property {boolean} [decides] whether the cell shows the fact that decides the outcome. It then gets a bold outline

@@ -19,7 +19,6 @@ export const rolePhrase = (role, detail) => [{text: role, tone: 'ink'}, ...(deta
 /** @param {Entry} entry @param {I18n} i18n */
 function commandOf({op}, i18n) {
   if (op?.voters) return i18n.t('board.shelf.configuration');
-  if (op?.body?.txn?.endsWith('Session')) return i18n.t(`board.shelf.${op.body.txn}`);
   // Shorten a znode's path to its last name.
   return op?.body ? entryText(op, i18n).replace(/[/…]\S*\//, '…/') : entryText(op, i18n);
 }
