@@ -112,7 +112,8 @@ const crashedAt = since => ({nodes: {n1: {status: 'crashed', since}}});
 test('a crown falls only from a server that led when it crashed in this story', () => {
   const [led, deposed] = [LED, LED.with(0, follower())].map(states => viewOf(RAFT, states));
   const hasCrown = (opening, beforeCrash) => {
-    const trace = {range: () => (beforeCrash ? [{kind: 'crash', node: 'n1'}] : []), viewAt: () => beforeCrash};
+    const events = [10, 50, 50].map((time, i) => ({kind: 'crash', node: 'n1', time, seq: i + 1}));
+    const trace = {range: () => (beforeCrash ? events : []), viewAt: seq => (seq === 1 ? beforeCrash : null)};
     const scene = {...sceneOf(RAFT, LED, after(opening), crashedAt(50)), trace};
     return serverOf(scene, 'n1', {role: [], cells: []}).hasFallenCrown;
   };

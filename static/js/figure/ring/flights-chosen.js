@@ -86,25 +86,32 @@ export function tripsOf(ctx, shown, timing) {
       role: isTold ? 'told' : isNews || wave ? 'other' : 'routine',
       mark: end ? '' : markOfMessage(ctx, m),
     };
-    if (!lostIds.includes(m.id) && explainsNothing(ctx, trip, shown, timing)) return [];
+    const isNeedless = isToBystander(ctx, trip, shown.view, timing) || isMadeGood(store, trip, shown.seq);
+    if (isNeedless && !lostIds.includes(m.id)) return [];
     return isTold || (wave && !end) || lasts || isPassing(trip, shown, timing) ? [trip] : [];
   });
   const isSeen = (/** @type {Trip} */ {m, leaves, end}) => end || leaves <= shown.time || m.at > 0;
   return {trips: withoutRepeats(ctx, trips.filter(isSeen), timing), worded: narration?.message || lostIds[0] || 0};
 }
 
-/** Whether a message's cross would explain nothing. That is so if it goes to a crashed server that the sentence does not
- * name, or if the sentence is not about it and the same type of message has since got through on its link.
- * @param {Ctx} ctx @param {Trip} trip @param {Shown & {view: View}} shown @param {Timing} timing */
-function explainsNothing({store, lens, narrator}, {m, end, role, isDelayed}, {view, seq}, {state, parks}) {
-  if (end?.kind === 'deliver' || (!end && (state === 'arranging' || parks || isDelayed))) return false;
+/** Whether a message would explain nothing, because its receiver is crashed or paused, and the sentence does not name it.
+ * @param {Ctx} ctx @param {Trip} trip @param {View} view @param {Timing} timing */
+function isToBystander({store, lens, narrator}, {m, end, role, isDelayed}, view, {state, parks}) {
   const narration = narrator?.narrationOf(lens.service);
-  const isNamed = m.id === narration?.message || (!narration?.timers && narration?.subject.includes(m.dst));
-  const isToTheDead = ((end && store.viewAt(end.seq)) || view).nodes[m.dst]?.status === 'crashed';
-  if (isToTheDead && narration && !(isNamed && (role === 'told' || !end))) return true;
+  if (!narration || end?.kind === 'deliver' || (!end && state === 'arranging')) return false;
+  const isNamed = m.id === narration.message || (!narration.timers && narration.subject.includes(m.dst));
+  const status = ((end && store.viewAt(end.seq)) || view).nodes[m.dst]?.status;
+  if (status === 'paused') return !end && !isNamed && role !== 'told' && m.arrives <= view.time;
+  if (status !== 'crashed') return false;
+  return end ? !(isNamed && role === 'told') : !(isNamed || parks || isDelayed);
+}
+
+/** Whether a loss that the sentence is not about has been made good: the same type of message has since arrived on its link.
+ * @param {Ctx['store']} store @param {Trip} trip @param {number} seq the last event shown */
+function isMadeGood(store, {m, end, role}, seq) {
+  if (end?.kind !== 'drop' || role === 'told') return false;
   const isRepeat = (/** @type {Message|undefined} */ it) => it?.type === m.type && it.src === m.src && it.dst === m.dst;
-  const later = end && role !== 'told' ? store.range(end.seq + 1, seq) : [];
-  return later.some(e => e.kind === 'deliver' && e.node === m.dst && isRepeat(sentAs(store, endedBy(e))));
+  return store.range(end.seq + 1, seq).some(e => e.kind === 'deliver' && isRepeat(sentAs(store, endedBy(e))));
 }
 
 /** Whether to draw a message that the story does not mention.

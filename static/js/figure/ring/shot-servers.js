@@ -92,7 +92,10 @@ const viewsBeforeCrash = new WeakMap();
 function ledUntilCrash({lens, view, trace, position}, id) {
   const first = position.told[0]?.before;
   if (!first || lens.isLeaderless) return false;
-  const crash = trace.range(first.seq + 1, view.seq).findLast(({kind, node}) => kind === 'crash' && node === id);
+  // A crash has one event for each of the machine's services.
+  const crash = trace
+    .range(first.seq + 1, view.seq)
+    .find(e => e.kind === 'crash' && e.node === id && e.time === view.nodes[id].since);
   if (crash && !viewsBeforeCrash.get(crash)) viewsBeforeCrash.set(crash, trace.viewAt?.(crash.seq - 1));
   // A crash that is still on its way to the room has no event.
   return leaders(crash ? viewsBeforeCrash.get(crash) : first, lens).includes(id);
