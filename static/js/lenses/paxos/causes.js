@@ -8,10 +8,13 @@ import {compare, isOutbid, isSameBallot} from '../shared/ballot-order.js';
 /** @import {Plot, Shelves} from '../shared/shelf-types.js' */
 
 const REFUSALS = ['prepare-refused', 'accept-refused'];
+/** The phases of a story in which a value is accepted or chosen. A rival's refusals explain nothing there. */
+const AFTER_REFUSALS = ['beat.phase.accept', 'beat.phase.chosen'];
 
 /** Returns the acceptors whose present promise has caused a refusal: their Nack is in flight, or its proposer is still backing
  * off. @param {Moment} moment @param {Plot} plot */
 export function refusers(moment, plot) {
+  if (AFTER_REFUSALS.includes(plot.told.at(-1)?.narration.phase ?? '')) return [];
   const stands = (/** @type {string} */ acceptor, /** @type {Fields} */ data) => {
     const {phase, ballot} = moment.state(data.proposer);
     const isStopped = phase === 'backing-off' && isSameBallot(ballot, data.ballot);
