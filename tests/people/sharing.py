@@ -11,7 +11,7 @@ TEXTS = catalogue("en", "share", "whatif")
 
 
 STOP = re.compile(
-    "|".join(re.sub(r"\{.*?}", r"[\\w, ]+", TEXTS[it]) for it in ("wave.sends", "wave.replies"))
+    "|".join(re.sub(r"\{.*?}", ".+", text) for key, text in TEXTS.items() if key.startswith("wave."))
 )
 """The pace *Step* stops for messages that can be touched. In a frame none can."""
 WHOLE_RUN = (
