@@ -157,7 +157,9 @@ def judge_history(history: History, ask, judge, counts: Counter) -> Iterator[str
             if (found := history.endings(asked)) != expected:
                 yield f"{where}: {asked['reason']}, but the copies end with {found}"
         reporters = {
-            it["params"].get("node") for it in verdict["told"] if it["key"].endswith("elects.reported")
+            it["params"].get("node")
+            for it in verdict["told"]
+            if it["key"].endswith(("elects.reported", "elects.own"))
         }
         kept = {it["params"]["decider"] for it in answers if ".race.kept" in it["key"]}
         if reporters and not kept <= reporters:

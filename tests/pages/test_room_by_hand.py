@@ -131,7 +131,7 @@ SITUATIONS = [
     ("3pc", "press transfer; stop_at pre-commit; server n1; go", "commits even without n1"),
     ("3pc", "press transfer; stop_at pre-commit; lose → n2, → n3, → n4, → n5; server n1; go",
      "aborts without n1"),
-    ("3pc", "press transfer; stop_at pre-commit; lose → n3, → n4; server n1; go", "split was certain"),
+    ("3pc", "press transfer; stop_at pre-commit; lose → n3, → n4; server n1; go", "certain to break"),
 ]  # fmt: skip
 
 

@@ -100,7 +100,7 @@ PROMISES: dict[str, Callable[[Facts], Any]] = {
         f.nodes_that("crash") == {"n1"} and f.voters_of_last_transaction == len(f.members) - 1
     ),
     "interrupt-write": lambda f: f.is_asked and [f.led(name) for name in f.nodes_that("crash")] == [True],
-    "interrupt-proposal": lambda f: f.nodes_that("crash") == f.nodes_that("order") != set(),
+    "interrupt-proposal": lambda f: set() < f.nodes_that("crash") < f.nodes_that("order"),
     "crash-half-way": lambda f: f.nodes_that("crash") == {"n1"} and f.applied("reserve", "step"),
     "refuse": lambda f: f.applied("vote-no-refused") and f.applied("answered", result="aborted"),
     "fail-last": lambda f: f.applied("one-failed", "failed", participant=f.members[-1]),

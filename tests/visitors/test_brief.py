@@ -14,6 +14,7 @@ EFFECTS = {
     *("beat.raft.hands-on", "beat.raft.inherits", "beat.truncates", "beat.multi-paxos.replaced"),
     *("beat.zab.syncs", "conclusion.elected.zab", "beat.zab.truncates"),
 }
+KEEPING = {"holder", "reported", "own"}
 CASES = [*product(("raft", "zab", "multi-paxos"), (0, 1, 2))]
 
 
@@ -28,7 +29,7 @@ def test_only_what_decides_is_told_between_opening_and_answer(browser, service, 
     assert cause.startswith(CAUSES[service])
     assert {*effects} <= EFFECTS
     assert opening == "beat.arranged"
-    endings = [{"without"}, {"without", "holder", "reported"}, {"holder", "reported"}][reached]
+    endings = [{"without"}, {"without", *KEEPING}, KEEPING][reached]
     assert election.removeprefix("beat.elects.") in endings
     assert answer.startswith("conclusion.answer.")
     assert it.visitor.untrue == {}
@@ -54,10 +55,11 @@ def test_each_other_ending_has_an_opening_a_majority_and_an_answer(browser, serv
 
 
 def test_a_write_that_survives_in_raft_is_copied_and_committed_with_a_no_op(browser):
-    it = live(browser, "raft")
-    it.do("interrupt-write")
-    assert it.beats[-4:-1] == ["beat.elects.holder", "beat.raft.hands-on", "beat.raft.inherits"], it.beats
-    check(it)
+    it = arranged(browser, "raft", 1)
+    it.run("timer.touch", it.servers[1])
+    beats = watched(it.visitor, "time.go").beats
+    assert beats[-4:-1] == ["beat.elects.holder", "beat.raft.hands-on", "beat.raft.inherits"], beats
+    assert it.visitor.untrue == {}
 
 
 def test_an_election_is_not_followed_by_a_reconnect(browser):

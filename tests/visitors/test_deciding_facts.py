@@ -80,8 +80,11 @@ def test_a_later_instance_of_paxos_is_named_in_every_picture(browser: Browser) -
 
 
 def test_a_dead_proposer_has_no_band_and_its_value_is_marked_as_open(browser: Browser) -> None:
-    shots = rests(Arranger(browser, "paxos"), "interrupt-proposal")
-    assert any(shot["majority"] for shot in shots)
+    it = stopped_at(browser, "paxos", "Accept")
+    assert it.ask("shot")["majority"]
+    it.lose("Accept", "n2", "n4", "n5")
+    it.run("node.click", "n1")
+    shots = rests(it)
     assert shots[-1]["majority"] is None
     assert [it["id"] for it in shots[-1]["servers"] if it["shelf"]["cells"][1].get("note")] == ["n3"]
 

@@ -11,8 +11,8 @@ def interrupt_write(it):
     old, *followers = it.servers
     it.do("interrupt-write")
     assert it.servers[0] != max(followers), it.visitor.said
-    steps = it.beats[it.beats.index("conclusion.ask.leader.proposal") + 1 :][:3]
-    assert steps == ["beat.zab.better.zxid", "beat.elects.holder", "beat.zab.syncs"], it.beats
+    steps = it.beats[it.beats.index("beat.arranged") + 1 :][:2]
+    assert steps == ["beat.zab.better.zxid", "beat.elects.holder"], it.beats
     assert it.beats[-1] in ("conclusion.answer.overlap", "conclusion.answer.race.kept"), it.beats
     state = it.line.view()["nodes"][old]["services"][it.visitor.service]["state"]
     assert state["log"][-1]["command"].get("body", {"txn": "create"})["txn"] == "create"

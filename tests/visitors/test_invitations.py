@@ -125,7 +125,7 @@ def test_paxos_is_never_asked_for_the_value_that_it_has_chosen(browser, duels, t
         for _ in range(tries):
             [said] = press(visitor, "Try to change it").conclusion
             assert said["key"] == "conclusion.paxos.other"
-    assert "received reports a value" in " ".join(press(visitor, "Propose in a new instance").said)
+    assert "no value was reported" in " ".join(press(visitor, "Propose in a new instance").said)
 
 
 def test_each_write_to_the_quorum_store_can_be_told_from_the_one_before(browser: Browser) -> None:

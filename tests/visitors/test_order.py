@@ -125,7 +125,7 @@ def test_a_broken_law_is_not_told_again_after_its_story(browser: Browser) -> Non
     it = after(browser, "3pc", [], nodes=4)
     it.do("cut-at-precommit")
     it.visitor.look_for(15)
-    assert sum("law is broken" in said for said in it.visitor.said) == 1
+    assert sum("Atomicity" in said for said in it.visitor.said) == 1
 
 
 def test_the_end_of_an_older_transfer_does_not_pass_for_ones_own(browser: Browser) -> None:

@@ -239,8 +239,7 @@ def test_a_large_button_leads_to_both_endings(browser, service, button):
         it.do(OTHER_ENDING)
         assert it.beats[0] == "beat.arranged", "the request is not told again"
         endings.append(it.beats[-1])
-    keys = {key.removeprefix("conclusion.answer.") for key in endings}
-    assert any(keys >= set(both) for both in BOTH_ENDINGS), keys
+    assert endings == ["conclusion.answer.race.kept", "conclusion.answer.forced.unseen"]
     assert it.visitor.untrue == {}
 
 
@@ -317,7 +316,7 @@ def test_a_rival_does_not_overtake_the_value_that_it_is_to_meet(browser, seeds):
         while offer(it) and len(endings) < 4:
             it.do(OTHER_ENDING)
             endings.append(it.beats[-1])
-        assert sorted(endings) == [f"conclusion.answer.{key}" for key in BOTH_ENDINGS[2]], seed
+        assert sorted(endings) == [f"conclusion.answer.{key}" for key in BOTH_ENDINGS[0]], seed
         assert not any("All nodes agree" in sentence for sentence in it.visitor.said), "of the moment between"
         assert "delay" not in it.ask("title")
         assert it.visitor.untrue == {}

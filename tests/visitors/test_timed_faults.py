@@ -13,7 +13,7 @@ from tests.visitors.watching import watch_until
     [
         ("3pc", "cut-at-precommit", "conclusion.answer.split"),
         ("3pc", "crash-after-precommit", "beat.commit.timeout-commits.safe"),
-        ("multi-paxos", "interrupt-write", "beat.elects.reported"),
+        ("multi-paxos", "interrupt-write", "beat.elects.own"),
     ],
 )
 def test_the_request_and_its_fault_leave_together(browser, service, button, point):
@@ -22,7 +22,7 @@ def test_the_request_and_its_fault_leave_together(browser, service, button, poin
     visitor.look(next(label for label, name in visitor.page.names.items() if name == button))
     assert [text.split()[0] for text in visitor.given[:2]] in (["request", "crash"], ["request", "partition"])
     it.watch()
-    assert it.beats[0] in ("beat.commit.yes", "beat.commit.precommit", "beat.ask")
+    assert it.beats[0] in ("beat.commit.yes", "beat.commit.precommit", "beat.multi-paxos.proposes")
     assert point in it.beats
     check(it)
 

@@ -35,7 +35,7 @@ export const crashLeader = invitation(
   'crash-leader',
   'close',
   s => (s.leader ? [`crash ${s.leader}`] : 'actions.why.no-leader'),
-  {isReady: s => Boolean(s.leader), worksDuringFaults: true},
+  {isReady: s => Boolean(s.leader), worksDuringFaults: true, electors: s => s.up.filter(id => id !== s.leader)},
 );
 /** Kafka's last node is its ZooKeeper, without which there is nothing to see. */
 export const crashOne = invitation('crash-one', 'close', s =>
@@ -101,16 +101,23 @@ const lieMore = ask =>
  * returns the key of the reason why it cannot be split.
  * @param {string[]} members @param {string[]} nodes @returns {string[]|string} */
 export function cutOff(members, nodes) {
+  const [few, many] = sidesOf(members, nodes);
+  return few.length ? [`partition ${few.join(' ')} | ${many.join(' ')}`] : 'actions.why.one-node';
+}
+
+/** The two sides of that partition, the smaller one first. @param {string[]} members @param {string[]} nodes */
+function sidesOf(members, nodes) {
   const first = Math.max(0, members.indexOf(nodes[0]));
   const ring = [...new Set([...nodes, ...members.slice(first), ...members])].filter(id => members.includes(id));
   const few = Math.floor(members.length / 2);
-  return ring.length > 1
-    ? [`partition ${ring.slice(0, few).join(' ')} | ${ring.slice(few).join(' ')}`]
-    : 'actions.why.one-node';
+  return [ring.slice(0, few), ring.slice(few)];
 }
 
 /** The button that partitions the cluster, so that the leader and its neighbours on the ring have no majority. */
-export const cut = duringFaults(invitation('cut', 'split', ({members, leader}) => cutOff(members, [leader])));
+export const cut = invitation('cut', 'split', ({members, leader}) => cutOff(members, [leader]), {
+  worksDuringFaults: true,
+  electors: ({members, leader, up}) => sidesOf(members, [leader])[1].filter(id => up.includes(id)),
+});
 
 export const write = requestInvitation('write', s => `put x ${s.number}`);
 

@@ -36,6 +36,7 @@ const CLAUSES = {
   timeout: ({nodes}, pic) => nodes.every(id => pic.runs(id)),
   request: ({client}, pic, past) => befell('request')({nodes: [client]}, pic, past),
   propose: ({nodes: [id], value}, pic) => pic.state(id).wanted === value,
+  'propose.first': (p, pic) => CLAUSES.propose(p, pic) && inFlight(pic).filter(m => m.src === p.nodes[0] && m.type === 'Prepare' && pic.runs(m.dst)).sort((a, b) => a.arrives - b.arrives)[0].dst === p.node,
   heal: (_, pic) => !pic.cut.size,
   cut: (_, pic) => pic.cut.size > 0,
   'cut-off': ({nodes}, pic) => nodes.every(a => pic.members.every(b => nodes.includes(b) || !pic.runs(b) || pic.cut.has(`${a} ${b}`))),

@@ -50,6 +50,7 @@ export const BRIEF = {
     'one in the band has reported it': bandOf(beat).includes(p.node) && equal(promiseOf(past, p.leader, p.node)[p.place]?.value, p.op),
     'it proposes that': equal(past.began.state(p.leader).proposals[p.place], p.op),
   }),
+  'elects.own': (p, pic, past, beat) => ({...BRIEF['elects.reported'](p, pic, past, beat), 'that is the winner': p.node === p.leader}),
   'zab.voted': ({leader}, _, {began}, {band}) => ({
     'the band is a majority': new Set(band.members).size >= majority(voters(began).length),
     'it has counted their votes': band.members.every(id => began.state(leader).votes[id].leader === leader),

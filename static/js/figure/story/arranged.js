@@ -38,10 +38,11 @@ export function arrangedOpening(experiment, run) {
   const lost = touched.filter(({verb}) => verb === 'drop').map(({message}) => message);
   const arrives = (/** @type {Message} */ m, /** @type {Message} */ like) =>
     run.events.some(e => e.kind === 'deliver' && bodyOf.deliver(e).id === m.id && bringsSame(m, e, like));
+  const timers = isForced(experiment) ? [] : experiment.timers;
   const clauses = [
     ...ofLosses(lost, run.before, arrives),
     ...ofOtherMessages(touched),
-    ...ofMachines(experiment),
+    ...ofMachines([...experiment.faults, ...timers]),
     ...ofRequests(experiment),
     ...ofNetwork(experiment),
     ...ofSilence(experiment),
@@ -49,11 +50,21 @@ export function arrangedOpening(experiment, run) {
   if (!clauses.length || clauses[0].phrase === 'arranged.unheard.all') return undefined;
   const all = clauses.reduce((a, b) => clause(clauses.length === 2 ? 'and' : 'comma', {a, b}));
   const clients = touched.flatMap(({message}) => [message.src, message.dst]);
-  const earlyIds = experiment.timers.map(({node}) => node);
+  const earlyIds = timers.map(({node}) => node);
   const params = {all, lostIds: lost.map(({id}) => id), earlyIds};
   const subject = distinct([...experiment.faults.map(({node}) => node), ...clients, ...before.members]);
   const shown = {subject, board: Boolean(lens.board), timers: earlyIds.length > 0};
   return {from: began, key: 'beat.arranged', params, phase: 'fault', ...shown};
+}
+
+/** @param {Experiment} experiment */
+const answerOf = experiment => experiment.conclusions.answer?.(experiment);
+
+/** Whether the servers that an action silences decide its ending, so that it does not matter whose timer runs out first.
+ * @param {Experiment} experiment */
+function isForced(experiment) {
+  const answer = experiment.timers.length ? answerOf(experiment) : null;
+  return Boolean(answer?.truth && 'ranking' in answer && answer.silenced.length && !answer.isTimed);
 }
 
 /** @param {Message} a @param {Message} b */
@@ -83,7 +94,7 @@ export function ofLosses(lost, before, arrives) {
     ...singles.map(some =>
       some.length > 1
         ? clause('unheard', {dst: some[0].dst, src: some.map(({src}) => src)})
-        : clause('lost', paramsOf(some)),
+        : ofBroadcast(some, before, arrives),
     ),
   ];
 }
@@ -95,7 +106,8 @@ function ofBroadcast(lost, before, arrives) {
   const wave = Object.values(before.view.messages).filter(m => m.src === src && m.type === type && m.sent === sent);
   const rest = wave.filter(m => !lost.some(({dst}) => dst === m.dst));
   const isWhole = before.members.every(id => id === src || wave.some(({dst}) => dst === id));
-  if (!isWhole || !rest.every(m => arrives(m, lost[0]))) return clause('lost', paramsOf(lost));
+  const isShorter = lost.length > 1 || rest.length === 1; // than naming the lost ones
+  if (!isWhole || !isShorter || !rest.every(m => arrives(m, lost[0]))) return clause('lost', paramsOf(lost));
   return rest.length ? clause('only', paramsOf(rest)) : clause('nobody', paramsOf(lost));
 }
 
@@ -109,20 +121,35 @@ export function ofOtherMessages(touched) {
   });
 }
 
-/** @param {Experiment} experiment */
-const ofMachines = ({faults, timers}) =>
+/** @param {Experiment['faults']} events */
+const ofMachines = events =>
   [...OF_MACHINES, 'timeout'].flatMap(kind => {
-    const nodes = [...faults, ...timers].filter(e => e.kind === kind).map(({node}) => node);
+    const nodes = events.filter(e => e.kind === kind).map(({node}) => node);
     return nodes.length ? [clause(kind, {nodes: distinct(nodes)})] : [];
   });
 
 /** @param {Experiment} experiment */
-function ofRequests({asks, request, after}) {
+function ofRequests(experiment) {
+  const {asks, request, after} = experiment;
   const nodes = distinct(asks.filter(({kind}) => kind === 'order').map(({node}) => node));
   const orders = nodes.every(id => after.state(id).wanted)
-    ? nodes.map(id => clause('propose', {nodes: [id], value: after.state(id).wanted}))
+    ? nodes.map(id => ofProposal(experiment, id))
     : [clause('order', {nodes})];
   return [...(request ? [clause('request', request)] : []), ...orders];
+}
+
+/** If an action has delayed a proposer's Prepares and either ending is possible, says whom it asks first.
+ * @param {Experiment} experiment @param {string} node */
+function ofProposal(experiment, node) {
+  const {after, events} = experiment;
+  const params = {nodes: [node], value: after.state(node).wanted};
+  const prepares = after.flying.filter(m => m.src === node && m.type === 'Prepare' && after.up.includes(m.dst));
+  const isDelayed = (/** @type {Message} */ m) =>
+    events.some(e => e.kind === 'reschedule' && bodyOf.reschedule(e).id === m.id);
+  const [first] = prepares.toSorted((a, b) => a.arrives - b.arrives);
+  return first && prepares.every(isDelayed) && answerOf(experiment)?.truth === 'either'
+    ? clause('propose.first', {...params, node: first.dst})
+    : clause('propose', params);
 }
 
 /** Alone, it keeps its usual sentence. @param {Experiment} experiment */

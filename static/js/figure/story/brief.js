@@ -16,6 +16,9 @@ const IMPLIED = ['request', 'repair', 'commit'].map(name => `beat.phase.${name}`
  * leader commits an entry of an earlier term, or an entry is removed. */
 const DECISIVE = /\.(inherits|truncates|replaced)$/;
 
+/** How a new leader finishes its recovery. A large button's story has no room for that: it also tells the step before its fault. */
+const END_OF_RECOVERY = ['beat.raft.inherits', 'beat.zab.syncs', 'conclusion.elected.zab'];
+
 /** Without a look-ahead a story may end before the write's fate, and with a seeded bug the steps are its point.
  * @param {Stretch} stretch of an action @param {Lens} lens @returns {Stretch} */
 export const allowingBrevity = (stretch, {described, hidesLaws}) => ({
@@ -53,6 +56,9 @@ const isConfirmedLeader = (beat, beats) =>
   beat.phase === 'beat.phase.leader' &&
   beats.slice(0, beats.indexOf(beat)).some(it => it.phase === beat.phase && it.params.leader === beat.params.leader);
 
+/** Only a large button loses a message in the very moment in which it is sent. @param {Experiment} [action] */
+const isOfButton = action => Boolean(action?.mishaps.some(({message}) => message.sent === action.began));
+
 /** Leaves out what a story's answer says better. The stage shows that a client has no reply, and the board a rival's write.
  * @param {WholeStory} story @returns {WholeStory} */
 export function straightToAnswer(story) {
@@ -65,6 +71,7 @@ export function straightToAnswer(story) {
   const isDecisive = (/** @type {Narration} */ {key, params}) => DECISIVE.test(key) && `${params.lost}` !== 'no-op';
   const isNeedless = (/** @type {Narration} */ beat) =>
     (IMPLIED.includes(beat.phase) && !isReply(beat) && !isDecisive(beat)) ||
+    (isOfButton(story.action) && END_OF_RECOVERY.includes(beat.key)) ||
     (isRemark(beat) && !isOtherSuccess(beat, answer, story));
   const needed = story.beats.filter((beat, i) => !i || beat === answer || !isNeedless(beat));
   const beats = needed.filter((beat, i) => !(isConfirmedLeader(beat, needed) && isReply(needed[i + 1])));

@@ -78,7 +78,7 @@ export function leadIn(ctx, {since, began}, setup, following) {
   const beats = request
     ? planOf(ctx, {...request, actions: [], horizon: began, after: since}, undefined, false).beats
     : [];
-  const count = following + LEAD_IN_BEATS > USUAL_BEATS ? 1 : LEAD_IN_BEATS;
+  const count = following + LEAD_IN_BEATS < USUAL_BEATS ? LEAD_IN_BEATS : 1;
   return beats.slice(-count).map((beat, i) => ({...(i ? beat : fromItsSentence(beat)), lastSeq: since}));
 }
 

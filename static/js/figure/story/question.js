@@ -187,11 +187,12 @@ function clausesOf(view, commands) {
     return verb === 'timeout' || UNSAID.includes(verb) ? [] : clauseOf(it);
   });
   const timers = nodesOf('timeout').filter(id => !words.some(it => it[1] === id && isRetry(it)));
+  const isForced = unheard.length > 0 && nodesOf('crash').length > 0; // an other ending, whose timer only saves time
   return [
     ...ofMessages(view, commands, nodesOf('crash')),
     ...others.filter((it, i) => !others.slice(0, i).some(earlier => isEqual(earlier, it))),
     ...(unheard.length ? [clauseWith('arranged.unheard.all', {nodes: unheard})] : []),
-    ...(timers.length ? [clause('timeout', {nodes: timers})] : []),
+    ...(timers.length && !isForced ? [clause('timeout', {nodes: timers})] : []),
   ];
 }
 

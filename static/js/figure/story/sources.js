@@ -118,7 +118,7 @@ async function action(player, {events, branch, tab, ahead, setup, interrupts, is
   const skipped = skippedResult(player, (setup ?? events)[0]);
   const opening = untoldOpening(player, origin);
   const leadFor = (/** @type {Plan} */ {beats}) => [
-    ...(skipped.length && isAskedFirst() ? [] : skipped),
+    ...(skipped.length && (setup || isAskedFirst()) ? [] : skipped),
     ...(setup && !isRepeat && !isAskedFirst() ? leadIn(ctx, origin, setup, beats.length) : opening),
   ];
   const cut = (/** @type {Future} */ future) => {

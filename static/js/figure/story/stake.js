@@ -42,7 +42,7 @@ export function withStake(story, lens, stretch, isAlone) {
   const closing = told(inPlaceOfFate(fates, said), run, more);
   const count = all.findLastIndex((it, i) => !i || !isReplaced(it, said, story)) + 1;
   // A transfer's ending is a state, which is told as soon as it holds.
-  const {from, to, client} = (said.params.txn && all[count]) || closing[0];
+  const {from, to, client} = (said.params.txn && all.slice(count).find(({event}) => !event)) || closing[0];
   const whole = ending(
     story,
     withoutComeback({...story, beats: all.slice(0, count)}, closing.length),
@@ -51,9 +51,11 @@ export function withStake(story, lens, stretch, isAlone) {
   return {...whole, result: whole.result ?? whole.upshot};
 }
 
-/** Whether one of the last sentences only says how the answer's own transfer, or its instance of Paxos, has ended.
+/** Whether one of the last sentences only says how the answer's own transfer, or its instance of Paxos, has ended. The
+ * answer about a split transfer names the law that it breaks.
  * @param {Narration} beat @param {Sentence} answer @param {WholeStory} story */
-function isReplaced({key, params}, answer, {conclusion}) {
+function isReplaced({key, params, event, txn}, answer, {conclusion}) {
+  if (event) return answer.key === 'conclusion.answer.split' && txn === answer.params.txn;
   const own = conclusion.find(it => it.key === key);
   if (answer.params.txn) return Boolean(own) && params.txn === answer.params.txn;
   return Boolean(own && answer.params.value && !own.isStatus && !params.client);

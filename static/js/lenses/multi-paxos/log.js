@@ -1,6 +1,7 @@
 /** How the conclusions and the answers read the slots of Multi-Paxos. */
 
 import {compare} from '../shared/ballot-order.js';
+import {isOnlyCandidate} from '../shared/leaders/elections.js';
 import {isSameRequest} from '../stories/cues.js';
 
 /** @import {Log} from '../shared/leaders/entries.js' */
@@ -50,6 +51,7 @@ export const COPYING = {
     };
   },
   backers: s => (s.role === 'candidate' ? Object.keys(s.promises) : []),
+  isSureToWin: (scene, node) => isOnlyCandidate(scene, node, s => compare(s.promised, scene.state(node).ballot) < 0),
   rivals({view}, {op}, server, on) {
     const client = `c${1 + Math.max(...Object.keys(view.nodes).map(id => Number(/^c(\d+)$/.exec(id)?.[1] ?? 0)))}`;
     const write = `request ${client} put ${op.key} ${((Number(op.value) || 0) % 9) + 1} at ${server}${on}`;

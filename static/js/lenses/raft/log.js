@@ -1,6 +1,6 @@
 /** How the conclusions and the answers read Raft's log. */
 
-import {ELECTION_US} from '../shared/conclusions/majorities.js';
+import {isOnlyCandidate} from '../shared/leaders/elections.js';
 import {majority} from '../shared/leaders/situations.js';
 import {compareLogs, lastIndex} from './situations.js';
 
@@ -40,19 +40,12 @@ export const RAFT_LOG = {
 
 /** @param {Scene} scene @param {string} node */
 function isSureToWin(scene, node) {
-  const {view, up, flying, lens, members} = scene;
+  const {lens, members} = scene;
   const own = scene.state(node);
-  const waits = (/** @type {string} */ id) => {
-    const {state, timers} = view.nodes[id].services.raft;
-    return (
-      state.role === 'follower' && state.currentTerm < own.currentTerm && timers.election?.[1] > view.time + ELECTION_US
-    );
-  };
-  const isCalm = flying.every(m => (m.src === node && m.arrives <= view.time + ELECTION_US / 3) || !up.includes(m.dst));
   const backers = scene.reach(node).filter(id => compareLogs(scene.state(id), own) <= 0);
   const {checkQuorum, noOp} = lens.described.options;
-  const isAlone = own.role === 'candidate' && up.every(id => id === node || waits(id));
-  return isCalm && isAlone && !checkQuorum && noOp !== false && backers.length >= majority(members);
+  const isAlone = isOnlyCandidate(scene, node, s => s.currentTerm < own.currentTerm);
+  return isAlone && !checkQuorum && noOp !== false && backers.length >= majority(members);
 }
 
 /** @param {Fields} s @param {import('../../types.js').Message} message */

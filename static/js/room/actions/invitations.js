@@ -20,6 +20,7 @@ import {
   tellsStories,
 } from './common.js';
 import {isAsking, policyOf} from './detour.js';
+import {hasHeadStart} from './head-start.js';
 import {hasPatientClients, withRetry} from './patient-clients.js';
 import {PLACES, isPossible, isRepair, kindOf, labelOf, rowOf, withWhatIf} from './places.js';
 
@@ -58,6 +59,7 @@ function clusterNow(ctx, lens, view) {
     trapped: members.filter(id => nodes[id].trap),
     liars: members.filter(id => nodes[id].byzantine),
     state,
+    timers: id => nodes[id]?.services[lens.service]?.timers ?? {},
     leader: leaders(view, lens)[0] ?? '',
     crashed: are('crashed').sort((a, b) => nodes[b].since - nodes[a].since),
     isCut: Boolean(groups.length || cut.length || (rules.length && policy.healsRules(ctx, lens))),
@@ -202,7 +204,7 @@ async function give(ctx, lens, invitation) {
   ctx.playhead.roomPlayer?.rewindRest();
   const seen = seenMoment(ctx);
   const readiness = await untilReady(ctx, lens, invitation);
-  if (readiness === 'never') return;
+  if (readiness === 'never' || !(await untilHeadStart(ctx, lens, invitation))) return;
   const now = clusterNow(ctx, lens, viewToActOn(ctx));
   const found = commandsOf(ctx, lens, invitation);
   if (typeof found === 'string') return ctx.actions.notice(ctx.i18n.t(found));
@@ -294,6 +296,23 @@ async function untilReady(ctx, lens, invitation) {
   if (!goesOn || !isPossible(invitation, clusterNow(ctx, lens, view))) player.cancel();
   if (!goesOn) ctx.actions.notice(ctx.i18n.t('invitation.busy'));
   return goesOn ? 'later' : 'never';
+}
+
+/** Lets a cluster at rest run on to a moment at which a fault is followed by one election, if such a moment comes soon. A story
+ * under way, a prepared run and a room that does not wait for this page are hit at once.
+ * @param {Ctx} ctx @param {Lens} lens @param {Invitation} invitation
+ * @returns {Promise<boolean>} false if something else was pressed meanwhile */
+async function untilHeadStart(ctx, lens, {electors}) {
+  const {playhead, store, showing} = ctx;
+  const player = playhead.roomPlayer;
+  const isFree = store.isLed && !showing.pair && !isDetour(ctx) && !ctx.offers && tellsStories(ctx);
+  const isAtRest = playhead.meant.live && playhead.playing && (!player?.hasOwnStory || player.isLast);
+  if (!electors || !player || !isFree || !isAtRest) return true;
+  const isDue = (/** @type {View|null} */ view) => {
+    const now = clusterNow(ctx, lens, view);
+    return now.isCut || hasHeadStart(now, lens, electors(now));
+  };
+  return isDue(viewToActOn(ctx)) || player.leapTo(isDue);
 }
 
 /** A value from 1 to 9 that no client is writing or has just written, so that a sentence about it means one request.

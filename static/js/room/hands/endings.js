@@ -53,13 +53,17 @@ export async function otherEnding(ctx, origin, shown) {
   if (!action || !answer || !('ranking' in answer)) return undefined;
   const keepsSilences = answer.truth === 'either';
   const isFirst = Boolean(story?.isPosed || story?.planned?.().isOnStage); // a link may have only its author's other ending
-  const lacksOne = isFirst || (answer.rivals && shown === 'no'); // with rivals, the first story may have chosen nothing
+  const mayHaveBeenOpen = answer.rivals && loggedActions(store).at(-1)?.marks.length; // a large button's first story is never open
+  const lacksOne = isFirst || (mayHaveBeenOpen && shown === 'no');
   if (answer.silenced.length && !keepsSilences && !lacksOne) return undefined;
   const kept = commandsIn(store, first, last).filter(text => isRepeated(text, keepsSilences));
   const on = onService(ctx, lens.service);
   const hasRival = action.asks.length > 0 && !action.isTimeout && answer.reason !== 'proposer'; // that one will not be heard
   const rivals = (!hasRival && answer.rivals?.(on)) || [[]];
-  const attempts = answer.truth ? byRule(answer, shown, on) : bySearch(action, answer, shown, on);
+  const attempts =
+    answer.truth || answer.isTimed
+      ? byRule(answer, shown, on).flatMap(it => withOneElection(it, action, answer, on))
+      : bySearch(action, answer, shown, on);
   for (const {ending, ...attempt} of attempts)
     for (const commands of rivals.map(rival => [...attempt.commands, ...rival]))
       if ((await endingInCopy(ctx, action, answer, [...kept, ...commands])) === ending)
@@ -90,6 +94,17 @@ function byRule({truth, reason, assumes, params, ranking, free, silenced}, shown
     const nodes = silencesFor(choice, ending === 'yes', leader);
     return nodes?.length ? unheard(nodes, ending, on) : [];
   });
+}
+
+/** Where timers will elect a leader, first tries the attempt with one of them ahead, so that one election is enough. That is
+ * the timer of the newest history that is still heard, and that knows the latest term or ballot: no server refuses that one.
+ * @param {Attempt} attempt @param {Experiment} action @param {Survival} answer @param {string} on @returns {Attempt[]} */
+function withOneElection(attempt, {before, lens, faults}, {ranking}, on) {
+  const heard = ranking.servers.map(({id}) => id).filter(id => !attempt.commands.includes(silence(id, on)));
+  const allWait = heard.every(id => before.view.nodes[id].services[lens.service].timers.election);
+  if (!allWait || !faults.some(({kind}) => kind === 'crash')) return [attempt];
+  const first = heard.toSorted((a, b) => lens.era(before.state(a)) - lens.era(before.state(b))).at(-1);
+  return [{...attempt, commands: [...attempt.commands, `timeout ${first} election${on}`]}, attempt];
 }
 
 /** Returns the attempts to try when the majority rule predicts nothing: drop one server's messages, or make it time out

@@ -22,6 +22,7 @@ import {ELECTION_US, byRank, holdersOf, majorityFor, ranked, truthOf} from './ma
  * @property {Ranking} free the ranking as it would be if the action had silenced no server. If that one allows both
  *   endings, the silences have only selected one of them
  * @property {string[]} silenced the servers that are no longer heard because of the action
+ * @property {boolean} [isTimed] whether both endings were possible, and the action has chosen whose timer runs out first
  * @property {(on: string) => string[][]} [rivals] returns alternative lists of commands that propose another value, for
  *   protocols in which only another value can displace the write
  * @property {{key: string, params: Fields}} [duel] the text about two competing proposers. The write is the first

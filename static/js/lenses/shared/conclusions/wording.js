@@ -44,9 +44,15 @@ export function survivalInWords(kind, answer, run, ending, {wins, label}) {
   if (!key) return null;
   const {decider = key === 'forced.beaten' ? answer.ranking.servers.at(-1)?.id : '', win} = decision ?? {};
   const band = win && key !== 'replaced' ? {label, node: win.node, members: win.data.quorum} : undefined;
-  const flags = {isLuck: truth === 'either', isOpen: ending === 'open', isAssumed: Boolean(answer.assumes)};
+  const isLuck = truth === 'either' || Boolean(answer.isTimed);
+  const flags = {isLuck, isOpen: ending === 'open', isAssumed: Boolean(answer.assumes)};
+  const isValue = 'value' in answer.params;
+  const isOwn = key === 'race.kept' && !isValue && decider === win?.node; // a winner reports nothing to itself
+  const wording = {isChosen: isValue && ending === 'yes', isReported: answer.params.isReported && !isOwn};
   const subject = key.startsWith('leader') ? answer.params.node : decider;
-  const sentence = say(`answer.${key}`, {...answer.params, ...more, ...flags, decider, truth, ending}, '', {band});
+  const sentence = say(`answer.${key}`, {...answer.params, ...more, ...flags, ...wording, decider, truth, ending}, '', {
+    band,
+  });
   return {...sentence, ...(subject && {subject: [subject]})};
 }
 

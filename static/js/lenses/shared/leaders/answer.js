@@ -92,13 +92,15 @@ function sittingLeader(kind, scene, side, entry) {
 }
 
 /** Refines the prediction “either” after a server's election timer was made to run out early. If that one server is sure to
- * win (only in Raft), its log decides. Otherwise there is no prediction.
+ * win, its log decides. In Multi-Paxos, a winner without the write may still be told of it. Otherwise there is no prediction.
  * @param {Copying} kind @param {Survival} found @param {Scene} scene @param {Experiment['timers']} timers @returns {Survival} */
 function withCandidate(kind, found, scene, [{node}, ...others]) {
-  if (others.length || !kind.isSureToWin?.(scene, node)) return {...found, truth: undefined, reason: 'unknown'};
   const {has} = kind.historyOf(scene.state(node), found.params);
+  const isDecider = !kind.log.reproposes || (has && !found.params.newer.length);
+  if (others.length || !isDecider || !kind.isSureToWin?.(scene, node))
+    return {...found, truth: undefined, reason: 'unknown', isTimed: true};
   const [params, reason] = [{...found.params, node}, has ? 'winner-has' : 'winner-lacks'];
-  return {...found, params, reason, truth: has ? 'yes' : 'no', assumes: 'candidate'};
+  return {...found, params, reason, truth: has ? 'yes' : 'no', assumes: 'candidate', isTimed: true};
 }
 
 /** @param {Copying} kind @param {Survival} found @param {Run} run */

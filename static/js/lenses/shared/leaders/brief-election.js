@@ -65,7 +65,8 @@ function verdictOn(log, run, decision, entry) {
   const adopted = run
     .by(winner, 'adopt', time, time)
     .find(({data}) => data.slot === entry.place && isSameRequest(data.op, entry.op));
-  if (adopted) return {name: 'reported', node: reportersOf(run, decision, adopted).at(-1)};
+  const reporter = adopted && reportersOf(run, decision, adopted).at(-1);
+  if (adopted) return {name: reporter === winner ? 'own' : 'reported', node: reporter};
   if (!slots.names.some(([id]) => holders.includes(id))) return {name: 'without'};
   if (!log.reproposes) return {name: holders.includes(winner) ? 'holder' : 'newer'};
   return {name: log.verdictOf(scene.state(winner), entry) === 'kept' ? 'holder' : 'outranked'};

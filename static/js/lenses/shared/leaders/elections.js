@@ -1,6 +1,7 @@
 /** What the stories of elections share. Each follows the candidate that will win. */
 
 import {isEqual} from '../../stories/cues.js';
+import {ELECTION_US} from '../conclusions/majorities.js';
 
 /** @import {Fields} from '../../../types.js' */
 /** @import {Cue, Slots} from '../../../figure/story/types.js' */
@@ -34,6 +35,19 @@ export const everyElection = (run, rule, tell, essential = candidacyOf) =>
     const told = run.sceneAt(won.time).unheard.length ? steps.filter(dependsOnVoters) : steps;
     return [...told.map(it => ({...it, isMinor: false, isDetail: false})), ...brief].sort((a, b) => a.from - b.from);
   });
+
+/** Whether a server has just asked for votes, and nothing can get in its way: all others follow, their timers outlast an election,
+ * and no other message will arrive. @param {Run['before']} scene @param {string} node
+ * @param {(s: Fields) => boolean} isBehind whether a server's term or promise is below the candidate's */
+export function isOnlyCandidate(scene, node, isBehind) {
+  const {view, up, flying, lens} = scene;
+  const waits = (/** @type {string} */ id) => {
+    const {state, timers} = view.nodes[id].services[lens.service];
+    return state.role === 'follower' && isBehind(state) && timers.election?.[1] > view.time + ELECTION_US;
+  };
+  const isCalm = flying.every(m => (m.src === node && m.arrives <= view.time + ELECTION_US / 3) || !up.includes(m.dst));
+  return isCalm && scene.state(node).role === 'candidate' && up.every(id => id === node || waits(id));
+}
 
 /** The candidacies before a win and after the previous one, on the winner's side of the network.
  * @param {Run} run @param {string} rule @param {Applied} won */
