@@ -372,6 +372,7 @@
  * @property {number} number a fresh one, from 1 to 9
  * @property {string} on how a command names this service: ` on raft`, or '' where there is only one
  * @property {(id: string) => Fields} state
+ * @property {(id: string) => Record<string, number[]>} timers those that a server has set, each with its beginning and its end
  * @property {boolean} isAsked whether a client waits for an answer of this service
  * @property {Fields} options those of the service
  * @property {string} cutOff a running node that leads, or led when the network was cut, and reaches no majority; or ''
@@ -389,6 +390,7 @@
  * @property {(other: import('./room/actions/both.js').Side) => Pick<Invitation, 'run'|'after'>} [beside] the commands for both
  *   sides of a comparison, where the same commands would hit the other protocol at another point
  * @property {(now: ClusterNow) => boolean} [isReady] its precondition: the room runs on until that holds, and then the commands are given
+ * @property {(now: ClusterNow) => string[]} [electors] the servers that will elect a leader after it. It waits until one of their timers is well ahead
  * @property {(now: ClusterNow) => Fields} [params] what fills its label
  * @property {(now: ClusterNow) => boolean} [isFutile] whether it leads nowhere, and so is not suggested; by default, while the service is stuck
  * @property {boolean} [worksDuringFaults] without it, one of `calm` is greyed while something is broken

@@ -7,7 +7,7 @@ import {limits, situation} from './paxos/situations.js';
 import {supporters} from './paxos/supporters.js';
 import {COLOURS, VALUES} from './paxos/tones.js';
 import {compare, decreeOf, isOutbid} from './shared/ballot-order.js';
-import {crashReachingOne} from './shared/interruptions.js';
+import {crashReachingOne, holderAmong} from './shared/interruptions.js';
 import {COLOUR_WORDS, eraNumber, namedHue, shortText, valueHue, valueInk} from './values.js';
 
 /** @import {ClusterNow} from '../types.js' */
@@ -238,6 +238,20 @@ const duel = invitation(
 
 /** The acceptors other than the proposer that is interrupted. @param {ClusterNow} s */
 const otherAcceptors = s => s.up.filter(id => id !== readyProposers(s)[0] && s.state(id).roles?.includes('acceptor'));
+
+/** The commands by which another server proposes another value, so that one is chosen. Its Prepare must not overtake the first
+ * value, and is a round trip later for those that lack it. The holder's promise is then among those that count.
+ * @param {ClusterNow} s */
+function rivalProposal(s) {
+  const [[interrupted], holder] = [readyProposers(s), holderAmong(otherAcceptors(s))];
+  const others = proposersOf(s).filter(id => id !== interrupted);
+  const rival = others.findLast(id => id !== holder) ?? others[0];
+  const delays = otherAcceptors(s)
+    .filter(id => id !== rival)
+    .map(id => `delay Prepare ${rival} -> ${id}${s.on} ${id === holder ? 20 : 41}ms if any`);
+  return [`tell ${rival} propose ${unusedColours(s)[1]}${s.on}`, ...delays];
+}
+
 /** The value reaches only one other acceptor, so it can end either way. */
 const interrupt = invitation(
   'interrupt-proposal',
@@ -250,12 +264,13 @@ const interrupt = invitation(
     return [
       `tell ${id} propose ${unusedColours(s)[0]}${s.on}`,
       ...crashReachingOne(id, 'Accept', otherAcceptors(s), s.on),
+      ...rivalProposal(s),
     ];
   },
   {
     isReady: isSettled,
     isArranged: true,
-    after: s => ({message: 'Accept', count: 1, commands: otherAcceptors(s).length}),
+    after: s => ({message: 'Accept', count: 1, commands: otherAcceptors(s).length + rivalProposal(s).length}),
   },
 );
 
