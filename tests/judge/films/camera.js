@@ -4,6 +4,7 @@ import {endedBy} from '../../../static/js/core/events.js';
 import {pictureIn} from '../../../static/js/figure/choice.js';
 import {airOf} from '../../../static/js/figure/ring/flights-placed.js';
 import {airShapes} from '../../../static/js/figure/ring/flights-shapes.js';
+import {layOut} from '../../../static/js/figure/ring/layout.js';
 import {pictureShapes} from '../../../static/js/figure/ring/picture.js';
 import {frameOf, frameShapes} from '../../../static/js/figure/ring/still.js';
 import {movementMs} from '../../../static/js/figure/story/motion.js';
@@ -15,7 +16,8 @@ import {Truth} from './truth.js';
  * @typedef {object} Frame
  * @property {string} sentence
  * @property {string} place the sentence's number in its story, or its step in a lesson
- * @property {string} [step] of a lesson
+ * @property {string} [step] of a lesson. Its question counts as a step of its own
+ * @property {boolean} hidesClients whether a lesson's author has hidden them
  * @property {'begins'|'midway'|'rests'} phase
  * @property {{text: string, tone: string}[]} words the coloured words of the sentence
  * @property {string[]} untrue the sentence's claims (tests/judge/claims) that have failed since the frame before
@@ -46,13 +48,13 @@ export function frameNow(ctx, {sizes, drawn}, told) {
   const {shot, layout} = frameOf(ctx, shown, ...sizes.phone);
   const air = airOf(ctx, shown, shot, layout);
   return {
-    words: [],
     untrue: [],
     ...told,
+    hidesClients: Boolean(ctx.direction?.hide?.includes('clients')),
     shot,
     truth: new Truth(shown.view, ctx.lens),
     i18n: ctx.i18n,
-    layouts: {laptop: frameOf(ctx, shown, ...sizes.laptop).layout, phone: layout},
+    layouts: {laptop: layOut(shot, ...sizes.laptop), phone: layout},
     flights: air.flights.map(it => withEnding(it, ctx, shown)),
     texts: told.phase === 'rests' ? textsOf([...pictureShapes(shot, layout), ...airShapes(air)]) : [],
     markup: drawn && markupOf(frameShapes(ctx, shown, ...sizes[drawn])),
@@ -69,6 +71,9 @@ function phaseOf({state, beat}) {
   if (state.name !== 'playing') return 'rests';
   return state.elapsedMs < movementMs(beat) / 2 ? 'begins' : 'midway';
 }
+
+const colouredIn = ({words}) =>
+  words.children.filter(it => it.tag === 'b').map(it => ({text: it.textContent, tone: it.getAttribute('class').split(' ')[1]}));
 
 /** Films the stories of a room's page, one film for each. */
 export class Camera {
@@ -92,7 +97,7 @@ export class Camera {
     if (moment === this.moment && !untrue.length) return;
     if (story !== this.story) this.films.push([]);
     Object.assign(this, {story, moment});
-    const frame = frameNow(this.ctx, this.options, {sentence, phase, untrue, place: String(player.index + 1)});
+    const frame = frameNow(this.ctx, this.options, {sentence, words: colouredIn(this.caption), phase, untrue, place: String(player.index + 1)});
     if (frame) this.films.at(-1).push(frame);
   }
 

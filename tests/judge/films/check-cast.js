@@ -1,5 +1,7 @@
 /** Checks that a film keeps its cast: the seats of servers and clients, the colours of values, and the columns of logs. */
 
+import {plain} from './truth.js';
+
 /** @import {Frame} from './camera.js' */
 
 const SLACK_PX = 1;
@@ -34,19 +36,19 @@ export function* seats(frame, earlier) {
   }
 }
 
-/** A client may leave the cluster. @param {Frame} frame @param {Frame[]} earlier */
-export function* presence({shot, truth}, earlier) {
+/** A client may leave the cluster, and a lesson's author may hide them all. @param {Frame} frame @param {Frame[]} earlier */
+export function* presence({shot, truth, hidesClients}, earlier) {
   const before = earlier.at(-1)?.shot;
   const drawn = idsOf([...shot.servers, ...shot.clients]);
-  for (const id of before ? idsOf([...before.servers, ...before.clients]) : [])
+  for (const id of before ? idsOf([...before.servers, ...(hidesClients ? [] : before.clients)]) : [])
     if (!drawn.includes(id) && id in truth.view.nodes) yield `${id} has vanished`;
 }
 
 /** The values in a text, such as “x=8” in “write x=8”, or “blue” in “2.n1 blue”. A second try is a value of its own. */
 function valuesIn(text = '', {values, protocol}) {
-  const words = text.match(/[\w=.-]+(\u00a0\(\d\))?/g) ?? [];
+  const words = plain(text).match(/[\w=./-]+( \(\d\))?/g) ?? [];
   const isZxid = word => protocol === 'zab' && /^\d+\.\d+$/.test(word);
-  return words.filter(word => word.includes('=') || isZxid(word) || values.includes(word));
+  return words.filter(word => /=|^\//.test(word) || isZxid(word) || values.includes(word));
 }
 
 /** Each value that a frame draws in a colour, with that colour and the place. @param {Frame} frame */
@@ -106,13 +108,15 @@ export function* columns(frame, earlier) {
   }
 }
 
-/** A log that ends before its last cell shows that by an empty cell. @param {Frame} frame */
+/** A log may end before the first cell or in a fold, and the cells after that are empty. @param {Frame} frame */
 export function* newest(frame) {
   const {shot, truth, layouts: {phone}} = frame;
   const isHiding = ({id, shelf}) => {
     const cells = (phone.isLined ? (shelf.log ?? shelf.cells) : shelf.cells).filter(({key}) => key in phone.seats[id].cells);
     const last = truth.logs[id].at(-1);
-    return last && cells.at(-1).look !== 'empty' && !cells.some(cell => truth.entryIn(id, cell) === last);
+    if (!last || cells.some(cell => truth.entryIn(id, cell) === last)) return false;
+    const next = cells.findIndex(({key}) => Number(key) > Number(last.place));
+    return cells.at(-1).look !== 'empty' || (truth.protocol !== 'zab' && next > 0 && !cells[next].isAfterFold);
   };
   const hiding = showsLogs(frame) ? shot.servers.filter(isHiding) : [];
   if (hiding.length) yield {about: '', what: `the newest entry of ${idsOf(hiding).join(', ')} is hidden`};

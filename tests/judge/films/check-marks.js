@@ -145,7 +145,7 @@ export function* loss(frame, earlier) {
       truth.protocol === 'zab'
         ? truth.servers.some(it => truth.isElected(it) && !truth.entryIn(it, {text}))
         : truth.entries.some(({place, isCommitted, command}) => place === cell.key && isCommitted && valueOf(command) !== text);
-    const isRetried = text === cell.text.replace(/\u00a0.*/, '') && frame.truth.protocol !== 'zab';
+    const isRetried = text === cell.text.split('\u00a0')[0] && frame.truth.protocol !== 'zab';
     if (!isRetried && ![frame, ...earlier].some(isReplaced)) yield `${id}'s ${text} is not lost`;
   }
 }

@@ -2,11 +2,12 @@
 
 import {clientName} from '../../../static/js/core/words.js';
 import {bandIn} from './check-marks.js';
+import {plain} from './truth.js';
 
 /** @import {Frame} from './camera.js' */
 
 const escaped = text => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
-const has = (text, word) => new RegExp(`(?<![\\w=]|\\d\\.)${escaped(word)}(?![\\w=]|\\.\\d)`).test(text);
+const has = (text, word) => new RegExp(`(?<![\\w=]|\\d\\.)${escaped(word)}(?![\\w=]|\\.\\d)`).test(plain(text));
 
 /** Servers and values count as drawn at a laptop's size and at a phone's. @param {Frame} frame @param {Frame[]} earlier */
 export function* names(frame, earlier) {
@@ -41,7 +42,7 @@ const NOT_PRESENT = /\?|\b(if|unless|suppose|whether|once|when|until|before|then
 /** @param {Frame} frame */
 export function* sentence(frame) {
   yield* frame.untrue;
-  const words = frame.sentence.replaceAll('\u00a0', ' ').replaceAll('\u2060', '');
+  const words = plain(frame.sentence);
   if (frame.phase !== 'rests' || NOT_PRESENT.test(words)) return;
   for (const [pattern, holds] of STATEMENTS)
     for (const [said, ...ids] of words.matchAll(pattern)) if (!holds(frame, ...ids)) yield `“${said}” is not true of the picture`;

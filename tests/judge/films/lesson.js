@@ -3,10 +3,12 @@
 import {plainText} from '../../../static/js/core/reading.js';
 import {Showing} from '../../../static/js/core/showing.js';
 import {Spotlight} from '../../../static/js/figure/authored/spotlight.js';
+import {splitAtValues} from '../../../static/js/figure/stage/value-words.js';
 import {restMs} from '../../../static/js/figure/story/machine.js';
 import {movementMs} from '../../../static/js/figure/story/motion.js';
 import {asTaught} from '../../../static/js/figure/taught.js';
 import {unconcluded} from '../../../static/js/figure/unconcluded.js';
+import {coloursOf} from '../../../static/js/figure/value-colours.js';
 import {piece} from '../page.js';
 import {Clock, makeContext} from '../theatre.js';
 import {developed, frameNow} from './camera.js';
@@ -60,10 +62,12 @@ export async function filmLesson({lesson, run, lang, options}) {
     if (step.picture || run.picture) continue;
     for (const phase of screensOf(navigation, index)) {
       ctx.playhead.shown = ctx.playhead.resolve();
-      const told = {sentence: plainText(navigation.words[lang]), phase, place: step.id, step: step.id};
+      const sentence = plainText(navigation.words[lang]);
+      const told = {sentence, phase, place: step.id, step: `${step.id}${navigation.phase === 'ask' ? '?' : ''}`};
       for (const service of step.show) {
         const stage = Object.create(ctx, {lens: {value: ctx.lenses.onStage(ctx.lenses.of(service))}});
-        frames.push(frameNow(stage, options, told));
+        const words = splitAtValues(sentence, coloursOf(stage, ctx.playhead.shown.view));
+        frames.push(frameNow(stage, options, {...told, words}));
       }
     }
   }

@@ -29,6 +29,9 @@ const LOGS = {
 /** How a write is spelled, such as “x=8”, or '' for any other command. */
 export const valueOf = command => (command?.op === 'put' ? `${command.key}=${command.value}` : '');
 
+/** Authors write “x = 8”, and captions have signs that keep words together. @param {string} text */
+export const plain = text => text.replaceAll('\u2060', '').replace(/\s?=\s?/g, '=').replaceAll('\u00a0', ' ');
+
 export class Truth extends Picture {
   constructor(view, lens) {
     super(view, lens);
