@@ -5,7 +5,7 @@ import {plain} from './truth.js';
 /** @import {Frame} from './camera.js' */
 
 const SLACK_PX = 1;
-const LAST_COLUMN = 2;
+const COLUMNS = 3;
 /** The tones that tell values apart. Grey and ink are no colours. */
 const COLOURS = ['stake', 'purple', 'blue'];
 
@@ -44,11 +44,12 @@ export function* presence({shot, truth, hidesClients}, earlier) {
     if (!drawn.includes(id) && id in truth.view.nodes) yield `${id} has vanished`;
 }
 
-/** The values in a text, such as “x=8” in “write x=8”, or “blue” in “2.n1 blue”. A second try is a value of its own. */
+/** The values in a text, such as “x=8” in “write x=8”, or “blue” in “2.n1 blue”. A second try is a value of its own. A
+ * znode's path is none, because several writes share it. */
 function valuesIn(text = '', {values, protocol}) {
-  const words = plain(text).match(/[\w=./-]+( \(\d\))?/g) ?? [];
+  const words = plain(text).match(/[\w=.-]+( \(\d\))?/g) ?? [];
   const isZxid = word => protocol === 'zab' && /^\d+\.\d+$/.test(word);
-  return words.filter(word => /=|^\//.test(word) || isZxid(word) || values.includes(word));
+  return words.filter(word => word.includes('=') || isZxid(word) || values.includes(word));
 }
 
 /** Each value that a frame draws in a colour, with that colour and the place. @param {Frame} frame */
@@ -94,16 +95,18 @@ function columnsIn({shot, truth}) {
   return new Map(shot.servers.flatMap(ofServer).filter(([place]) => place));
 }
 
-/** A lesson outgrows three columns, so each of its steps has its own. The last column may pass to a newer entry.
- * @param {Frame} frame @param {Frame[]} earlier */
+/** A lesson outgrows three columns, so each of its steps has its own. The last column may pass to a newer entry, and
+ * a step that points at more than fits must change them. @param {Frame} frame @param {Frame[]} earlier */
 export function* columns(frame, earlier) {
   const isComparable = it => showsLogs(it) && !it.layouts.laptop.isLined && it.step === frame.step;
   const before = isComparable(frame) && earlier.findLast(isComparable);
   if (!before) return;
+  const lastKeys = [before, frame].map(({shot}) => Number(shot.servers[0].shelf.cells.at(-1).key));
+  if (new Set([...frame.pointed, Math.max(...lastKeys)]).size > COLUMNS) return;
   const now = columnsIn(frame);
   for (const [place, column] of columnsIn(before)) {
     const isKept = frame.truth.entries.some(it => it.place === place);
-    const isPassed = column === LAST_COLUMN && !now.has(place);
+    const isPassed = column === COLUMNS - 1 && !now.has(place);
     if (isKept && !isPassed && now.get(place) !== column) return yield `entry ${place} has ${now.has(place) ? 'moved' : 'left the shelves'}`;
   }
 }
