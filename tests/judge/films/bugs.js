@@ -23,6 +23,7 @@ const BUGS = {
   notes: everyCell(({text}, {i18n}) => text && {note: i18n.t('board.shelf.had')}),
   loss: everyCell(({look}, {i18n}) => look === 'empty' && {discarded: {text: 'x=2', why: i18n.t('board.shelf.lost')}}),
   crosses: ({flights}) => flights.forEach(it => void (it.state === 'arrived' && Object.assign(it, {state: 'lost', ending: 'deliver'}))),
+  comparison: ({shot}) => (shot.shelves.comparison = {from: 'n1', to: 'n3', words: 'term 9 > term 8'}),
   faces: ({shot}) => shot.clients.forEach(client => void (client.mood = 'glad')),
   names: frame => (frame.texts = frame.texts.filter(text => !text.includes('='))),
   sentence: frame => (frame.sentence = 'n2 is the new leader.'),

@@ -1,7 +1,7 @@
 /** Checks the fact of each mark against the servers' recorded states. */
 
 import {along, distance, shares} from '../../../static/js/figure/ring/geometry.js';
-import {valueOf} from './truth.js';
+import {valueOf, zxidText} from './truth.js';
 
 /** @import {Frame} from './camera.js' */
 /** @import {Truth} from './truth.js' */
@@ -150,8 +150,13 @@ export function* loss(frame, earlier) {
   }
 }
 
-/** @param {Frame} frame */
-export function* crosses({flights}) {
+/** A cross ends with its sentence, or a lesson's with its step. If a later one is about the message too, that has a wake.
+ * @param {Frame} frame @param {Frame[]} earlier */
+export function* crosses({flights, phase, place, sentence, truth}, earlier) {
+  const rests = earlier.filter(it => it.phase === 'rests' && it.place !== place && it.sentence !== sentence && it.truth.view.time < truth.view.time);
+  const told = rests.flatMap(it => it.flights.filter(({state}) => state === 'lost').map(({id}) => id));
+  if (phase === 'rests' && flights.some(({id, state, hasWake}) => state === 'lost' && !hasWake && told.includes(id)))
+    yield 'a cross has outlived its sentence';
   const arrows = flights.filter(({state, hasWake}) => state === 'arrived' && hasWake);
   for (const {m, way, at, ending} of flights.filter(({state}) => state === 'lost')) {
     const name = `${m.type} from ${m.src} to ${m.dst}`;
@@ -163,7 +168,24 @@ export function* crosses({flights}) {
   }
 }
 
-/** Whether the newest leader lacks a write that this client was told is done. @param {Truth} truth */
+/** The numbers by which a server can be compared with another. @param {Truth} truth */
+function meritsOf(truth, id) {
+  const {currentTerm, currentEpoch, lastProcessed = 0, promised, ballot} = truth.state(id);
+  const {term = 0, place = 0} = truth.logs[id].at(-1) ?? {};
+  const ballots = [promised, ballot].flatMap(it => (it ? [it.round, `${it.round}.${it.node}`] : []));
+  return [term, place, zxidText(lastProcessed), currentTerm, currentEpoch, truth.servers.indexOf(id) + 1, ...ballots].map(String);
+}
+
+/** A comparison explains what has followed from it, so it may stay when the numbers have changed.
+ * @param {Frame} frame @param {Frame[]} earlier */
+export function* comparison(frame, earlier) {
+  const {from, to, words} = frame.shot.shelves.comparison ?? {};
+  const [greater, lesser] = words?.match(/\d+(\.n?\d+)?/g) ?? [];
+  const isTrueIn = ({truth}) => meritsOf(truth, from).includes(greater) && meritsOf(truth, to).includes(lesser);
+  if (lesser && ![frame, ...earlier].some(isTrueIn)) yield `“${words}” is not true of ${from} and ${to}`;
+}
+
+/** Whether no server has a write that this client was told is done. @param {Truth} truth */
 function hasLostConfirmedWrite(truth, id) {
   const answer = truth.asks(id).answers?.at(-1);
   if (!['raft', 'multi-paxos', 'zab'].includes(truth.lens.service) || answer?.op !== 'put' || truth.asks(id).pending) return false;

@@ -2,10 +2,10 @@
  * `{about, what}` where later faults about the same thing would be no news. */
 
 import {colours, columns, newest, presence, seats} from './check-cast.js';
-import {band, crosses, crown, faces, loss, notes, pill, rim} from './check-marks.js';
+import {band, comparison, crosses, crown, faces, loss, notes, pill, rim} from './check-marks.js';
 import {names, sentence} from './check-sentences.js';
 
-export const CHECKS = {seats, presence, colours, columns, newest, band, rim, crown, pill, notes, loss, crosses, faces, names, sentence};
+export const CHECKS = {seats, presence, colours, columns, newest, band, rim, crown, pill, notes, loss, crosses, comparison, faces, names, sentence};
 
 /** Each fault once, at the first frame that has it. @param {import('./camera.js').Frame[]} frames */
 export function faultsOf(frames) {

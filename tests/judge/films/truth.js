@@ -5,7 +5,7 @@ import {Picture} from '../picture.js';
 /** One entry of a server's log. `place` is its index, slot or zxid, and copies share their `identity`.
  * @typedef {{place: string, identity: string, command: any, isCommitted: boolean, term?: number}} Entry */
 
-const zxidText = zxid => `${Math.floor(zxid / 2 ** 32)}.${zxid % 2 ** 32}`;
+export const zxidText = zxid => `${Math.floor(zxid / 2 ** 32)}.${zxid % 2 ** 32}`;
 const commandIdentity = command => (command ? `${command.client} ${command.serial}` : 'no-op');
 
 /** @type {Record<string, (s: any) => Entry[]>} */
