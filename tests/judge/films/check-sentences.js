@@ -28,7 +28,10 @@ export function* names(frame, earlier) {
 /** What an English sentence can say of the present, by its words. Authors' sentences have no other claims.
  * @type {[RegExp, (frame: Frame, ...names: string[]) => boolean][]} */
 const STATEMENTS = [
-  [/\b(n\d+) votes for (itself|n\d+)/g, ({truth}, id, whom) => voteOf(truth.state(id)) === (whom === 'itself' ? id : whom)],
+  [/\b(n\d+)(?: is LOOKING, and)? votes for (?:the larger \w+: )?(itself|n\d+)/g, ({truth}, id, whom) => voteOf(truth.state(id)) === (whom === 'itself' ? id : whom)],
+  [/\b(n\d+) is (LOOKING|FOLLOWING|LEADING)/g, ({truth}, id, role) => truth.state(id).role === role.toLowerCase()],
+  [/\b(n\d+)(?:’s timer runs out\. It)? asks for votes in term (\d+)/g, ({truth}, id, term) => truth.state(id).currentTerm === Number(term)],
+  [/\b(n\d+)(?:(?!n\d)[^.])* steps down/g, ({truth}, id) => !truth.isElected(id)],
   [/\b(n\d+) (?:leads|is the (?:new )?leader)\b/g, ({truth}, id) => !truth.hasLogs || truth.isElected(id)],
   [/\b(n\d+) (?:crashes|is down)\b/g, ({truth}, id) => truth.isDown(id)],
   [/\b(n\d+) (?:restarts|returns|is back)\b/g, ({truth}, id) => !truth.isDown(id)],
