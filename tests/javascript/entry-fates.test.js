@@ -117,7 +117,7 @@ test('a write survives its leader if every majority that is left is led by a log
   );
 });
 
-test('the last sentence names the election that decided, and calls an ending luck only in a race', () => {
+test('the last sentence names the last winner, and calls an ending luck only in a race', () => {
   const words = (states, ending, ...winners) => {
     const scene = cluster(states, CRASH);
     const wins = winners.map(node => ({node, time: 5, data: {quorum: [node]}}));
@@ -125,7 +125,7 @@ test('the last sentence names the election that decided, and calls an ending luc
     return said && `${keysOf(said)} ${said.params.decider}${said.params.isLuck ? ' by luck' : ''}`;
   };
   assert.equal(words(RACE, 'yes', 'n2'), 'answer.race.kept n2 by luck');
-  assert.equal(words(RACE, 'no', 'n2', 'n3', 'n4'), 'answer.race.lost n3 by luck');
+  assert.equal(words(RACE, 'no', 'n2', 'n3', 'n4'), 'answer.race.lost n4 by luck');
   assert.equal(words(RACE, 'yes'), null);
   assert.equal(words([leader('1a'), HAS, EMPTY], 'yes', 'n2'), 'answer.overlap n2');
   assert.equal(words([leader('1a'), HAS, EMPTY], 'no', 'n3'), 'answer.race.lost n3');
