@@ -55,6 +55,7 @@ test('a story takes over the earlier writes that are still at stake', () => {
     ['rivals', split, {}, [], '- stake purple -'],
     ['a write beside an undecided one', split, {}, [sent(100)], '- stake - purple'],
     ['the undecided one has crashed', split, {down: ['n1']}, [sent(100)], '- - - stake'],
+    ['two are undecided', [server(1, 1, 2, 3)], {clients: {c1: {pending: ops[1]}}}, [], '- stake purple -'],
     ['a client waits', settled, waiting, [sent(200)], '- - stake purple'],
   ]) {
     const viewAt = () => viewOf(RAFT, states, {clients: {c1: {}}});

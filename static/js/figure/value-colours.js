@@ -15,7 +15,7 @@ const choices = new WeakMap();
 /** Returns undefined for a picture that does not colour values.
  * @param {Ctx} ctx @param {View|null} view the one that is shown @param {Lens} [lens] @returns {Colours|undefined} */
 export function coloursOf(ctx, view, lens = ctx.lens) {
-  if (!view || !(lens.hasLogShelves || lens.colours) || pictureIn(ctx, view, lens) === 'details') return undefined;
+  if (!view || !(lens.stake || lens.colours) || pictureIn(ctx, view, lens) === 'details') return undefined;
   if (lens.colours) return lens.colours;
   const {store, i18n} = ctx;
   const {opening, since} = openingOf(ctx, view, lens.service);

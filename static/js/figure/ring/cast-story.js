@@ -91,10 +91,12 @@ export function outlineOf(ctx, view, beginsWithWrite) {
   const narrations = narrationsOf(ctx, lens.service);
   const rests = beat ? authoredRests(ctx, beat) : narrations.flatMap(it => restOfNarration(store, it));
   const isAsking = lens.isUnconcluded || lens.hidesCounts;
+  const authored = isAuthored(ctx, narrations[0]);
   return {
+    isAuthored: authored,
     opening: beat?.until === undefined ? openingOf(ctx, view, lens.service).opening : store.viewAt(beat.since),
     rests: isAsking ? rests.filter(it => it.view.seq <= view.seq) : rests,
     // A follower does not know the story's end. With room for the write and a new leader's no-op, it seldom needs to.
-    spare: isAuthored(ctx, narrations[0]) ? 0 : 1 + Number(beginsWithWrite),
+    spare: authored ? 0 : 1 + Number(beginsWithWrite),
   };
 }

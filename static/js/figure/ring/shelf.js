@@ -83,7 +83,8 @@ const foldShapes = (drawn, all, seat, hasEarlier, sizes) =>
     const {x, y, width} = seat.cells[cell.key];
     const start = {x: x - width / 2 - ellipsisWidth(sizes) + (i ? 0.12 * sizes.gap : 0), y};
     if (!i) return hasEarlier ? [ellipsis('earlier', start, sizes)] : [];
-    return isFolded(drawn[i - 1], cell, all) ? [ellipsis(`after ${drawn[i - 1].key}`, start, sizes)] : [];
+    const hasEnded = cell.look === 'empty' && !cell.foot && !cell.note; // a log that ends in the fold says so
+    return isFolded(drawn[i - 1], cell, all) && !hasEnded ? [ellipsis(`after ${drawn[i - 1].key}`, start, sizes)] : [];
   });
 
 /** @param {Server} server @param {Shot} shot @param {Layout} layout @returns {Shape[]} */

@@ -16,11 +16,12 @@ import {pictureIn} from '../choice.js';
 import {coloursOf} from '../value-colours.js';
 import {smallShapes} from '../ring/small.js';
 import {Narrator} from '../narrator/narrator.js';
+import {splitAtValues} from '../stage/value-words.js';
 import {colouredWords} from '../stage/wording.js';
 
 /** @import {Ctx} from '../../types.js' */
 /** @import {Makers, Recorded} from './recorded.js' */
-/** @typedef {Recorded & {seq: number, time: number|null, plain: boolean, hide: string[], asks: boolean, lanes: import('../history/client-model.js').Lanes|null, topics: string[]|null, named: import('../stage/direction.js').Objects, quiet: boolean, details: boolean, scenario: string|null, beat: import('../story/types.js').Narration|null, film: import('./reel.js').Position|null, width: number, height: number, sizes: Record<string, string>}} Asked */
+/** @typedef {Recorded & {seq: number, time: number|null, plain: boolean, hide: string[], asks: boolean, lanes: import('../history/client-model.js').Lanes|null, topics: string[]|null, named: import('../stage/direction.js').Objects, quiet: boolean, details: boolean, scenario: string|null, caption: string|null, beat: import('../story/types.js').Narration|null, film: import('./reel.js').Position|null, width: number, height: number, sizes: Record<string, string>}} Asked */
 
 /** @param {Asked} asked @param {Makers} makers @returns {string} JSON: the drawing, and the words */
 export function draw(asked, makers) {
@@ -35,8 +36,10 @@ export function draw(asked, makers) {
   const speech = narrator.speechOf(ctx.lens.service);
   const lens = ctx.lenses.of(speech.service ?? service);
   const colours = asked.details ? undefined : coloursOf(ctx, ctx.playhead.shown.view, lens);
-  const words = h('p', {}, colouredWords(speech.parts, lens, colours));
-  return JSON.stringify({drawing: String(still), words: [...words.childNodes].map(piece)});
+  const words = asked.caption
+    ? splitAtValues(asked.caption, colours).map(({text, tone = ''}) => ({text, look: tone}))
+    : [...h('p', {}, colouredWords(speech.parts, lens, colours)).childNodes].map(piece);
+  return JSON.stringify({drawing: String(still), words});
 }
 
 /** Sets up `ctx` as a room page (if `quiet`) or a lesson page would, so that the image matches that page.

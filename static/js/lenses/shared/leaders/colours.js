@@ -50,16 +50,17 @@ function sentWrites(sends, service, viewAt) {
   });
 }
 
-/** Returns the last write of each log, oldest first, with the servers that have it. @param {Moment} moment */
-function lastWrites(moment) {
+/** Returns the awaited writes in the logs and the last of each log, oldest first, with their copies. @param {Moment} moment */
+function recentWrites(moment) {
   const {lens, members} = moment;
   const logs = members.map(id => {
     const s = moment.state(id);
     const all = (lens.entries(s) ?? []).map((it, i) => ({id, op: it.command ?? it.value, ...lens.cell(it, i, s)}));
     return all.filter(({op}) => isWrite(op));
   });
+  const awaited = awaitedIn(moment.view, lens.client).map(keyOf);
   return logs
-    .flatMap(log => log.slice(-1))
+    .flatMap(log => log.filter((it, i) => i === log.length - 1 || awaited.includes(keyOf(it.op))))
     .sort((a, b) => a.era - b.era || a.index - b.index)
     .map(({op}) => ({op, copies: logs.flat().filter(it => keyOf(it.op) === keyOf(op))}));
 }
@@ -71,7 +72,7 @@ function earlierWrites(opening, beginsWithWrite) {
   const {lens, view, up} = opening;
   const hasRun = (/** @type {{id: string}} */ {id}) =>
     view.nodes[id].status !== 'crashed' || view.nodes[id].since === view.time;
-  const writes = lastWrites(opening);
+  const writes = recentWrites(opening);
   const isDecided = (/** @type {(typeof writes)[0]} */ {copies}) => copies.some(it => it.committed);
   const undecided = writes.filter(it => !isDecided(it) && it.copies.some(hasRun)).map(({op}) => op);
   if (beginsWithWrite) return undecided;

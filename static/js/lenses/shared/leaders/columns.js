@@ -50,7 +50,7 @@ const shifted = ({newest, leads, stake, pointed}, shift) => ({
 });
 
 /** Returns the positions on the shelves, and those of the lined-up logs. @param {LogShelves} story @param {Outline} outline */
-export function columnsOf({moment, kind, now, past, stake, pointed}, {opening, rests, spare}) {
+export function columnsOf({moment, kind, now, past, stake, pointed}, {opening, rests, spare, isAuthored}) {
   const first = opening ? Holdings.of(opening, moment.lens, kind) : now;
   const start = shifted(needsOf(first), now.shiftFrom(first));
   const present = needsOf(now, stake?.position, [pointed.map(([, key]) => Number(key))]);
@@ -67,6 +67,9 @@ export function columnsOf({moment, kind, now, past, stake, pointed}, {opening, r
   );
   const earlier = past.map(({logs, shift}) => needsOf(logs).newest + shift);
   const reached = Math.max(start.newest, present.newest, ...earlier);
-  const shelf = shelfPositions(chosen, reached, [present.newest, ...present.pointed, present.stake, present.leads]);
+  // Until a step's own write is in a log, the present stake is still that of the step before.
+  const followed = all.some(it => it.stake === present.stake) ? present.stake : 0;
+  const named = isAuthored ? present.pointed : [];
+  const shelf = shelfPositions(chosen, reached, [present.newest, ...named, followed, present.leads]);
   return {shelf, lined: linedPositions(shelf, Math.max(highest, chosen[2]))};
 }
