@@ -29,7 +29,7 @@ PICTURE = {
     *("stage.client", "stage.clients", "stage.clock", "stage.connection", "stage.era", "stage.event"),
     *("stage.lie", "stage.lies", "stage.nobody", "stage.node", "stage.none", "stage.side", "stage.slow"),
     *("stage.board", "stage.pace", "stage.ring", "stage.status", "stage.table", "stage.trap", "server.field"),
-    *("stage.asked", "stage.band", "stage.tag", "flight"),
+    *("stage.asked", "stage.band", "stage.fate", "stage.tag", "flight"),
 }
 """What a page needs besides for its picture and the caption."""
 AROUND = {"actions", "invitation", "protocol", "race", "service", "stage", "wave"}

@@ -133,6 +133,12 @@ def test_a_run_is_drawn_at_a_time_and_after_an_event(run: quorumscope.Run) -> No
     assert moving[0] != moving[1]
 
 
+def test_a_late_picture_has_the_colours_of_its_whole_story() -> None:
+    svg = quorumscope.run("50-zab-partition").svg("1500ms")
+    assert 'fill="#b85000"> =<' in svg  # of the caption's “x = 1”
+    assert "#8034b8" in svg  # y=2 is purple
+
+
 def test_a_picture_says_what_its_scenario_says_however_long_that_is() -> None:
     """As a frame does. A step speaks after it has done something, but about that."""
     said = " ".join(f"word{n}" for n in range(60))

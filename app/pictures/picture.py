@@ -86,6 +86,8 @@ class Moment(NamedTuple):
     """The side facts of a lesson's step. With them, it is drawn as a step is."""
     named: Sequence[Sequence[Any]] = ()
     """The things that the caption of a lesson's step refers to, as pairs of a kind and a list of names."""
+    caption: str | None = None
+    """A scenario's sentence, which takes the place of the ring's own caption."""
 
 
 class Drawing(NamedTuple):

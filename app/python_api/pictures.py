@@ -11,7 +11,7 @@ from typing import NamedTuple, get_args
 
 from app.installing import command_to_add
 from app.pictures.painted import gif, png
-from app.pictures.picture import Moment, Size, Theme, Word, picture, reel
+from app.pictures.picture import Moment, Size, Theme, picture, reel
 from app.pictures.player import stretch
 from app.pictures.styles import with_font
 from app.sim.config import ClusterConfig
@@ -22,6 +22,8 @@ from app.texts import LANGS, Lang
 
 LOOK_BACK = 240
 """Events before a moment, among which the caption finds what to tell."""
+MOST_STORY_EVENTS = 5000
+"""A picture also looks this far back for the beginning of its story, which decides the values' colours."""
 FRAME_MS = 120
 """A GIF counts time in hundredths of a second."""
 LAST_FRAME_MS = 3000
@@ -57,9 +59,7 @@ class Camera:
             find(look.service, config.services, "unknown-service")
         self.events, self.start, self.end, self.look = events, start, end, look
         self.service = look.service or config.services[0]
-        first = max(0, self._count(start) - LOOK_BACK)
-        earlier = events[first].time if first else 0
-        self.run = json.loads(encode(stretch(config, events, earlier, end)))
+        self.run = json.loads(encode(stretch(config, events, self._look_back(start), end)))
 
     def svg(self, time: int, seq: int | None = None) -> str:
         """Draw the run at this time, or just after event `seq`, as SVG. The caption of a step has the same
@@ -87,13 +87,23 @@ class Camera:
 
     def _draw(self, moment: Moment, count: int) -> str:
         lang, theme, size, caption, _ = self.look
-        return picture(moment, lang, theme, Size(*size), caption, self._caption_after(count))
+        return picture(moment._replace(caption=self._caption_after(count)), lang, theme, Size(*size), caption)
 
-    def _caption_after(self, count: int) -> list[Word] | None:
+    def _look_back(self, time: int) -> int:
+        """Return the time after which a picture needs the run's events. They include the scenario's first
+        caption, or else the latest command."""
+        count = self._count(time)
+        first = max(0, count - LOOK_BACK)
+        recent = self.events[max(0, count - MOST_STORY_EVENTS) : count]
+        openings = [it for it in recent if it.kind == "say"][:1]
+        openings = openings or [it for it in recent if it.kind == "command"][-1:]
+        return min([self.events[first].time if first else 0, *(max(0, it.time - 1) for it in openings)])
+
+    def _caption_after(self, count: int) -> str | None:
         """Return the scenario's latest caption among the first `count` events, or None: then the stage finds
         a caption of its own."""
         spoken = next((it for it in reversed(self.events[:count]) if it.kind == "say"), None)
-        return [Word(spoken.body[0][self.look.lang], "")] if spoken else None
+        return spoken.body[0][self.look.lang] if spoken else None
 
     def _count(self, time: int) -> int:
         """Return the number of events until then."""

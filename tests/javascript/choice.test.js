@@ -10,7 +10,8 @@ const RAFT = {hasShelves: true, hasLogs: true, servers: 5, wantsDetails: false};
 for (const [picture, occasion] of [
   ['ring', {}],
   ['ring', {pointers: [[]]}],
-  ['ring', {pointers: [['n1 at 1', 'column 3'], ['n2 at 9']]}],
+  ['ring', {pointers: [['n1 at 1', 'column 1'], ['n2 at 9']]}],
+  ['lined', {pointers: [['n1 at 1', 'column 2'], ['n2 at 3']]}],
   ['lined', {pointers: [['n1 at 1', 'column 4']]}],
   ['lined', {pointers: [[], ['commit line']]}],
   ['lined', {pointers: []}],

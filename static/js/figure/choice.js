@@ -24,17 +24,19 @@ const MOST_SERVERS = 7;
 export const MOST_CLIENTS = 4;
 const SHELF_CELLS = 3;
 
-/** @param {string[]} names that one sentence points at @returns {boolean} whether they are more than a shelf has room for */
-function needsWholeLogs(names) {
-  const columns = names.map(columnOf).filter(Boolean);
-  return names.includes('commit line') || Math.max(...columns) - Math.min(...columns) >= SHELF_CELLS;
+/** Whether sentences point at more than a shelf has room for, beside the newest entry.
+ * @param {string[][]} pointers of each sentence */
+function needsWholeLogs(pointers) {
+  const columns = pointers.map(names => names.map(columnOf).filter(Boolean));
+  const isWide = columns.some(it => Math.max(...it) - Math.min(...it) >= SHELF_CELLS);
+  return isWide || new Set(columns.flat()).size >= SHELF_CELLS || pointers.flat().includes('commit line');
 }
 
 /** @param {Occasion} occasion @returns {Picture} */
 export function choosePicture({hasShelves, hasLogs, servers, clients = 0, pointers, wantsDetails, wantsLines}) {
   const isCrowded = pointers && clients > MOST_CLIENTS;
   if (wantsDetails || !hasShelves || servers > MOST_SERVERS || isCrowded) return 'details';
-  const needsLines = hasLogs && pointers && (!pointers.length || pointers.some(needsWholeLogs));
+  const needsLines = hasLogs && pointers && (!pointers.length || needsWholeLogs(pointers));
   return (wantsLines ?? needsLines) ? 'lined' : 'ring';
 }
 

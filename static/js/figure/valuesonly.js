@@ -76,8 +76,8 @@ function plainSituations(lens, scene) {
 
 /** Returns a single cell that shows the server's value instead of its log. A server outside the cluster's configuration gets no
  * cell. @param {Moment} moment @param {Moment} whole the same with the protocol's whole lens @param {string} id
- * @returns {Shelf} */
-function valueShelf(moment, whole, id) {
+ * @param {Plot} plot @returns {Shelf} */
+function valueShelf(moment, whole, id, {colours}) {
   const {lens, i18n, members} = moment;
   const state = moment.state(id);
   if (
@@ -91,7 +91,7 @@ function valueShelf(moment, whole, id) {
   const text = lens.centre(state, i18n);
   const hasCrown = moment.up.includes(id) && lens.standing(state) === 'leads';
   return {
-    cells: [{key: 'value', text, look: text ? 'outline' : 'empty', tone: 'blue'}],
+    cells: [{key: 'value', text, look: text ? 'outline' : 'empty', tone: colours?.ofName(text) ?? 'ink'}],
     role: hasCrown ? [{text: i18n.t('role.leader'), tone: 'ink'}] : [],
     hasCrown,
   };
@@ -123,7 +123,7 @@ function plainShelves(lens, moment, plot) {
   const shelfOf = (/** @type {string} */ id) =>
     whole
       ? stateShelf(whole.servers[id] ?? {cells: [], role: []}, view.nodes[id].status === 'crashed')
-      : valueShelf(moment, explained, id);
+      : valueShelf(moment, explained, id, plot);
   return {servers: Object.fromEntries(members.map(id => [id, shelfOf(id)])), hasLabels: false, waits: whole?.waits};
 }
 

@@ -15,7 +15,7 @@ import {slowLinks} from '../stage/facts.js';
 export function shelvesFor(beat, followed, plot) {
   const {moment} = followed;
   const whole = /** @type {Shelves} */ (moment.lens.shelves?.(moment, plot));
-  const shelves = whole.columns ? withoutUnexplained(whole, beat, moment) : whole;
+  const shelves = whole.columns ? withoutUnexplained(whole, beat, moment, plot) : whole;
   const servers = Object.entries(shelves.servers).map(([id, shelf]) => {
     const role = beat.hidden.includes('roles') ? [] : roleOf(shelf, id, beat, moment, Boolean(shelves.columns));
     const marked = (/** @type {Cell} */ cell) => markedCell(cell, id, beat, moment);
@@ -51,12 +51,12 @@ function markedCell(cell, id, {parts, isAsked, hidden}, moment) {
 
 /** Returns the shelves without their logs if the lesson's step hides logs or the board. Each server then shows its term and
  * vote, or only its current value.
- * @param {Shelves} shelves of logs @param {AuthoredBeat} beat @param {Moment} moment @returns {Shelves} */
-function withoutUnexplained(shelves, {hidden}, moment) {
+ * @param {Shelves} shelves of logs @param {AuthoredBeat} beat @param {Moment} moment @param {Plot} plot @returns {Shelves} */
+function withoutUnexplained(shelves, {hidden}, moment, plot) {
   const isElection = hidden.includes('logs') && Boolean(moment.lens.backs);
   if (!hidden.includes('logs') && !hidden.includes('board')) return shelves;
   const servers = Object.entries(shelves.servers).map(([id, {log, ...shelf}]) => {
-    const cells = isElection ? voteCells(moment, id) : [valueCell(moment, id)];
+    const cells = isElection ? voteCells(moment, id) : [valueCell(moment, id, plot)];
     return [id, {...shelf, cells}];
   });
   return {servers: Object.fromEntries(servers), hasLabels: isElection, fates: withheld(shelves.fates, 'stale')};
@@ -76,11 +76,11 @@ function voteCells(moment, id) {
   ];
 }
 
-/** @param {Moment} moment @param {string} id @returns {Cell} */
-function valueCell(moment, id) {
+/** @param {Moment} moment @param {string} id @param {Plot} plot @returns {Cell} */
+function valueCell(moment, id, {colours}) {
   if (moment.view.nodes[id].status === 'crashed') return diskCell(moment, id);
   const text = stateValue(moment, id);
-  return {key: 'value', text, look: text ? 'pale' : 'empty'};
+  return {key: 'value', text, look: text ? 'pale' : 'empty', tone: colours?.ofName(text)};
 }
 
 /** Returns the value in a server's state machine as text, or '' if the server is looking for a leader.

@@ -84,7 +84,7 @@ export function airOf(ctx, shown, shot, layout, hovered = 0) {
   const taken = takenBoxes(shot, layout, timing.state === 'arranging');
   const flights = atFreePlaces(withoutCrossedArrows(seen, worded), taken, layout);
   const speaker = speakerOf(flights, worded, timing);
-  const words = speaker && wordsOf(ctx, speaker, flights, taken, {timing, layout});
+  const words = speaker && wordsOf(ctx, speaker, flights, taken, {timing, layout, colours: shot.colours});
   const isOnWaitingLine = shot.shelves.waits?.some(it => it.words === words?.text);
   const areDue = words && !isOnWaitingLine && (speaker.state !== 'flying' || speaker.at > 0.4);
   return {

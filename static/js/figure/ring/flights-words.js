@@ -1,12 +1,13 @@
 /** At most one message of a frame is labelled. This file chooses it, and places its label. */
 
 import {requestOf, rulesBehind} from '../stage/effects.js';
+import {splitAtValues} from '../stage/value-words.js';
 import {boxOf, reachedAt} from './flights-way.js';
 import {along, boxAround, overlaps} from './geometry.js';
 import {widthOf} from './text.js';
 
 /** @import {Ctx} from '../../types.js' */
-/** @import {Tone} from '../../lenses/shared/shelf-types.js' */
+/** @import {Colours, Tone} from '../../lenses/shared/shelf-types.js' */
 /** @import {Timing} from './flights-chosen.js' */
 /** @import {Air, Flight, Words} from './flights-placed.js' */
 /** @import {Box} from './types.js' */
@@ -30,9 +31,9 @@ export function speakerOf(flights, worded, {state}) {
 
 /** Returns a message's label, at the first position on or beside its route where it covers nothing. If there is no such
  * position, the label goes in a corner of the picture.
- * @param {Ctx} ctx @param {Flight} speaker @param {Flight[]} flights @param {Box[]} taken @param {Pick<Air, 'timing'|'layout'>} air
+ * @param {Ctx} ctx @param {Flight} speaker @param {Flight[]} flights @param {Box[]} taken @param {Pick<Air, 'timing'|'layout'> & {colours?: Colours}} air
  * @returns {Words|undefined} */
-export function wordsOf(ctx, speaker, flights, taken, {timing, layout}) {
+export function wordsOf(ctx, speaker, flights, taken, {timing, layout, colours}) {
   const text = speaker.m.held && speaker.cargo ? ctx.i18n.t('flight.held') : pillOf(ctx, speaker);
   const size = layout.sizes.roleType + (layout.geometry === 'phone' ? 0 : 2);
   const [width, height] = [widthOf(text, size) + 0.6 * size, 1.35 * size];
@@ -62,7 +63,8 @@ export function wordsOf(ctx, speaker, flights, taken, {timing, layout}) {
   const boxes = shifts.flatMap(([dx, dy]) => points.map(({x, y}) => boxAround({x: x + dx, y: y + dy}, width, height)));
   const box = text ? boxes.find(isFree) : undefined;
   const isPlain = speaker.tone === 'muted' || speaker.tone === 'node' || speaker.cargo;
-  const tone = isPlain ? 'ink' : /** @type {Tone} */ (speaker.tone);
+  const value = splitAtValues(text, colours).find(it => it.tone);
+  const tone = isPlain ? (value?.tone ?? 'ink') : /** @type {Tone} */ (speaker.tone);
   if (box || !text) return box && {text, size, box, tone};
   return atEdge({text: `${speaker.m.src} → ${speaker.m.dst}: ${text}`, size, tone}, isFree, layout);
 }

@@ -90,7 +90,7 @@ export function remarkLabels({id, shelf}, {shelves}, layout) {
   const {seats, sizes, isLined} = layout;
   const seat = seats[id];
   const cells = drawnCells(shelf, seat, isLined);
-  const emptied = cells.find(it => it.discarded && it.discarded.tone !== 'muted') ?? cells.find(it => it.discarded);
+  const emptied = cells.findLast(it => it.discarded && it.discarded.tone !== 'muted') ?? cells.find(it => it.discarded);
   return cells.flatMap(cell => {
     const place = seat.cells[cell.key];
     const noteType = {size: isLined ? sizes.labelType : sizes.roleType, tone: 'ink', weight: BOLD};

@@ -96,6 +96,7 @@ export function shotOf(scene) {
     servers,
     clients,
     seating: scene.cast.seating,
+    colours: scene.cast.colours,
     shelves,
     majority: lens.isUnconcluded ? null : majorityOf(scene),
     sides: sides.length > 1 ? sides : [],

@@ -48,6 +48,7 @@
  * @property {Server[]} servers
  * @property {Client[]} clients those of the cast that are present
  * @property {Seating} seating
+ * @property {import('../../lenses/shared/shelf-types.js').Colours} [colours] for the values in a message's words
  * @property {Omit<Shelves, 'servers'>} shelves what all shelves have in common
  * @property {Majority|null} majority
  * @property {string[][]} sides the groups of a partition, with their clients. Empty without one

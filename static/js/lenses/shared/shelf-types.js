@@ -101,6 +101,7 @@
  * @property {View|null} opening
  * @property {{view: View, named: Named, pointed: number[][]}[]} rests where its sentences end, as far as the page may know
  *   that, each with the positions that sentences point at
+ * @property {boolean} [isAuthored] whether a sentence's cells must be shown, even if that changes the columns
  * @property {number} spare how many empty columns follow the logs at the opening, unless the story needs others
  */
 
