@@ -22,7 +22,7 @@ const BUGS = {
   pill: everyCell(({look}) => look === 'dashed' && {verdict: 'committed'}),
   notes: everyCell(({text}, {i18n}) => text && {note: i18n.t('board.shelf.had')}),
   loss: everyCell(({look}, {i18n}) => look === 'empty' && {discarded: {text: 'x=2', why: i18n.t('board.shelf.lost')}}),
-  crosses: ({flights}) => flights.forEach(it => void (it.state === 'arrived' && Object.assign(it, {state: 'lost', ending: 'deliver'}))),
+  crosses: ({flights}) => flights.forEach(it => void Object.assign(it, {state: 'lost', ending: 'deliver'})),
   comparison: ({shot}) => (shot.shelves.comparison = {from: 'n1', to: 'n3', words: 'term 9 > term 8'}),
   faces: ({shot}) => shot.clients.forEach(client => void (client.mood = 'glad')),
   names: frame => (frame.texts = frame.texts.filter(text => !text.includes('='))),
@@ -30,7 +30,7 @@ const BUGS = {
 };
 
 /** @param {Frame} frame */
-const copyOf = ({shot, layouts, flights, ...rest}) => ({...rest, ...structuredClone({shot, layouts, flights})});
+const copyOf = ({shot, layouts, flights, ...rest}) => ({...rest, ...JSON.parse(JSON.stringify({shot, layouts, flights}))});
 
 /** Returns the checks that find nothing new in the film with their bug. @param {Frame[]} frames */
 export function blindChecks(frames) {

@@ -2,7 +2,6 @@
 
 import {endedBy} from '../../../static/js/core/events.js';
 import {pictureIn} from '../../../static/js/figure/choice.js';
-import {columnOf} from '../../../static/js/figure/pointers.js';
 import {airOf} from '../../../static/js/figure/ring/flights-placed.js';
 import {airShapes} from '../../../static/js/figure/ring/flights-shapes.js';
 import {layOut} from '../../../static/js/figure/ring/layout.js';
@@ -21,7 +20,6 @@ import {Truth} from './truth.js';
  * @property {boolean} hidesClients whether a lesson's author has hidden them
  * @property {'begins'|'midway'|'rests'} phase
  * @property {{text: string, tone: string}[]} words the coloured words of the sentence
- * @property {number[]} pointed the log positions that the sentences of a lesson's step point at
  * @property {string[]} untrue the sentence's claims (tests/judge/claims) that have failed since the frame before
  * @property {Truth} truth
  * @property {any} i18n
@@ -54,7 +52,6 @@ export function frameNow(ctx, {sizes, drawn}, told) {
     ...told,
     hidesClients: Boolean(ctx.direction?.hide?.includes('clients')),
     shot,
-    pointed: (ctx.direction?.pointers ?? []).flat().map(columnOf).filter(Boolean),
     truth: new Truth(shown.view, ctx.lens),
     i18n: ctx.i18n,
     layouts: {laptop: layOut(shot, ...sizes.laptop), phone: layout},

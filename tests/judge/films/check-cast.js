@@ -95,17 +95,12 @@ function columnsIn({shot, truth}) {
   return new Map(shot.servers.flatMap(ofServer).filter(([place]) => place));
 }
 
-/** The highest position at which a shelf has something. @param {Frame} frame */
-const newestIn = ({shot}) =>
-  Math.max(...shot.servers.flatMap(({shelf}) => shelf.cells.map(({key, look}) => (look === 'empty' ? 0 : Number(key)))));
-
-/** A lesson outgrows three columns, so each of its steps has its own. The last column may pass to a newer entry, and
- * a step that points at more than fits must change them. @param {Frame} frame @param {Frame[]} earlier */
+/** A lesson outgrows three columns, so each of its steps has its own. The last column may pass to a newer entry.
+ * @param {Frame} frame @param {Frame[]} earlier */
 export function* columns(frame, earlier) {
   const isComparable = it => showsLogs(it) && !it.layouts.laptop.isLined && it.step === frame.step;
   const before = isComparable(frame) && earlier.findLast(isComparable);
   if (!before) return;
-  if (new Set([...frame.pointed, newestIn(before), newestIn(frame)]).size > COLUMNS) return;
   const now = columnsIn(frame);
   for (const [place, column] of columnsIn(before)) {
     const isKept = frame.truth.entries.some(it => it.place === place);
