@@ -47,6 +47,15 @@ const MOSTLY_OVER = 0.75;
 /** Messages that were delivered or lost are searched for in at most this many past events. */
 const MOST_EVENTS = 400;
 
+/** Returns the first time that belongs to the sentence on screen. A claim's sentence begins at the time at which the one before
+ * has rested, and what happened then belongs to that one.
+ * @param {import('../story/types.js').Narration|undefined} own the beat's sentence @param {number} start of the beat
+ * @param {number} time */
+function sentenceBegan(own, start, time) {
+  if (!own || own.from > time) return start;
+  return Math.max(start, own.from) + (own.words && own.to > own.from ? 1 : 0);
+}
+
 /** @param {Ctx} ctx @param {Shown} shown @returns {Timing} */
 export function timingOf({playhead, hands, lens, store}, {time, playing}) {
   const player = playhead?.directed ? playhead.player : null;
@@ -58,7 +67,7 @@ export function timingOf({playhead, hands, lens, store}, {time, playing}) {
   const isMidFlight = own?.message && own.to === restsAt && sentAs(store, own.message)?.arrives !== restsAt;
   return {
     state: isArranging ? 'arranging' : flow ? 'flying' : 'resting',
-    since: sentences ? Math.max(player.beat?.start ?? time, own && own.from <= time ? own.from : 0) : time - CROSS_US,
+    since: sentences ? sentenceBegan(own, player.beat?.start ?? time, time) : time - CROSS_US,
     restsAt,
     parks: Boolean(own && !own.event && (player?.pace() === 'wait' || player?.state.isBack || isMidFlight)),
     flow,
