@@ -142,7 +142,10 @@ function splitVotes(run, candidacies, winning) {
 /** @param {Run} run @param {Applied[]} candidacies @param {number} term */
 function splitIn(run, candidacies, term) {
   const rivals = candidacies.filter(it => it.data.term === term && couldWin(run.sceneAt(it.time), it.node));
-  if (rivals.length < 2 || run.all('become-leader').some(({data}) => data.term === term)) return undefined;
+  const wasWon = run.before.members
+    .map(id => run.before.state(id))
+    .some(s => s.role === 'leader' && s.currentTerm === term);
+  if (rivals.length < 2 || wasWon || run.all('become-leader').some(({data}) => data.term === term)) return undefined;
   const [{node, time}, latest] = [rivals[0], rivals[rivals.length - 1]];
   const over = (candidacies.find(({data}) => data.term > term)?.time ?? run.end) - 1;
   const scene = run.sceneAt(latest.time);
