@@ -128,7 +128,7 @@ def test_a_run_is_drawn_at_a_time_and_after_an_event(run: quorumscope.Run) -> No
         False,
         True,
     )
-    moving = [run.svg(time, caption=False) for time in ("500ms", "503ms")]
+    moving = [run.svg(time, caption=False) for time in ("483ms", "486ms")]
     assert run.events("send")
     assert moving[0] != moving[1]
 
