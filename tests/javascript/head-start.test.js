@@ -26,6 +26,7 @@ for (const [name, cluster, expected] of [
   ['the first has missed an election', {ends: APART, eras: {n4: 1}}, false],
   ['another has missed it', {ends: APART, eras: {n3: 1}}, true],
   ['a close rival will be cut off', {ends: CLOSE, electors: ['n2', 'n4'], members: ['n1', 'n2', 'n3']}, true],
+  ['an election has begun', {ends: CLOSE, eras: {n2: 3}}, true],
   ['no majority will be left', {ends: CLOSE, electors: ['n3', 'n4']}, true],
   ['there are no election timers', {ends: {}, electors: ['n2', 'n3', 'n4']}, true],
 ])

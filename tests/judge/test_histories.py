@@ -45,8 +45,8 @@ def test_a_later_term_can_beat_a_write(ask, judge):
             Ending(line.sim, "raft", asked["params"], [f"drop every * {unheard} -> *"]).survives() == ending
         )
     for winner, ending in (
-        (rival, f"x=8 is lost: {rival}’s later term beats it."),
-        (first, f"x=8 survives: {first} won, and had it."),
+        (rival, f"This time x=8 is lost: {rival}’s later term beats it."),
+        (first, f"This time x=8 survives: {first} won, and had it."),
     ):
         commands = f"restart {rival}" + 2 * f"; timeout {winner} election"
         assert words_in(judge.judge_next(before.fork(before.head, before.time), commands))[-1] == ending

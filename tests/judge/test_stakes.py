@@ -41,8 +41,8 @@ def test_the_first_timer_decides_about_an_entry_on_one_follower(judge):
         story(judge, "raft", *reaching(1), "crash {0}", 30, f"timeout {first} election")
         for first in ("{1}", "{2}")
     )
-    assert kept[-1].startswith("x=8 survives: ")
-    assert before_retry(lost).startswith("x=8 is lost: ")
+    assert kept[-1].startswith("This time x=8 survives: ")
+    assert before_retry(lost).startswith("This time x=8 is lost: ")
     assert lost[-1] == "x=8 was overwritten. c1 sent it again."
     assert not any("waiting" in sentence for sentence in kept + lost)
 

@@ -193,7 +193,10 @@ CLAIMS: dict[str, Callable[[Any, Facts], Any]] = {
     r"old-leader\.leads": lambda p, f: is_stranded(p, f) and f.state(p["old"])["role"] in LEADING,
     r"old-leader\.gave-up": lambda p, f: is_stranded(p, f) and f.state(p["old"])["role"] not in LEADING,
     "still-leads": lambda p, f: leads(p, f) and set(p["nodes"]) == set(f.members) - set(f.reach(p["leader"])),
-    "rejoined": lambda p, f: leads(p, f) and all(f.state(n)["leaderId"] == p["leader"] for n in p["nodes"]),
+    "rejoined": lambda p, f: (
+        f.state(p["leader"])["role"] in LEADING
+        and all(f.state(n)["leaderId"] == p["leader"] for n in p["nodes"])
+    ),
     r"rejoined\.surplus": lambda p, f: f.state(p["node"])["leaderId"] == p["leader"],
     r"committed(\.second-try|\.earlier)?": lambda p, f: (
         f.answer(p)["server"] == p["server"] and p["need"] == f.majority

@@ -42,6 +42,21 @@ def test_the_centre_button_is_quick_to_an_answer_that_says_whether_it_was_certai
 
 
 @pytest.mark.parametrize(
+    ("earlier", "seconds"),
+    sampled(product(("election", "write", "restart"), (0, 1, 3, 6)), [("election", 0), ("write", 3)]),
+)
+def test_the_centre_button_is_as_quick_in_the_middle_of_another_story(browser, earlier, seconds):
+    it = visitor_at(browser, "raft", 5, seed=0)
+    if earlier == "restart":
+        it.do(("node.click", it.servers[2]))
+    it.begin(("node.timeout", it.servers[1]) if earlier == "election" else earlier)
+    it.visitor.look_for(seconds)
+    story = read(it, CENTRE_BUTTONS["raft"])
+    check(story)
+    assert story.keys[-1] == "conclusion.answer.race.kept"
+
+
+@pytest.mark.parametrize(
     ("service", "button", "servers", "seed"),
     sampled(
         product(("raft", "multi-paxos"), ("crash-leader", "cut"), (3, 5, 7), range(9)),

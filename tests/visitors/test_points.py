@@ -50,7 +50,7 @@ POINTS = {
         "Crash the leader": ["equal epochs and zxids", "larger myid", "epoch 2, and rejects"],
     },
     "paxos": {
-        "Propose in a new instance": ["Phase 1", "phase 2"],
+        "Propose in a new instance": ["Phase 1", "Phase 2"],
         "Try to change it": [
             "Phase 1",
             "every majority",

@@ -14,6 +14,7 @@ from tests.limits import report_over
 from tests.sweeping import sampled
 from tests.visitors.inviting import enter, settled_visitor
 from tests.visitors.rooms import live_room, room_that_retries
+from tests.visitors.sequences import Experimenter
 from tests.visitors.visitors import Browser, Control, Visitor
 from tests.visitors.walk import possible, press, walk
 from tests.visitors.watching import NODES, arrive, line_of, stop_time, watch_until
@@ -242,7 +243,7 @@ def heal_after_a_write_to_the_old_leader(visitor: Visitor) -> None:
     ("service", "story", "beat"),
     [
         ("quorum", stale_read, "beat.quorum.missed"),
-        ("raft", election, "beat.raft.asks.again"),
+        ("raft", election, "beat.raft.asks"),
         ("raft", heal_after_a_write_to_the_old_leader, "beat.yields.truncates"),
     ],
 )
@@ -402,7 +403,9 @@ def test_a_run_without_an_end_says_what_it_waits_for_and_stops(browser: Browser)
 def test_a_split_vote_is_explained(browser: Browser, seed: int, rivals: str) -> None:
     """With the last seed two are candidates as well, but one of them wins."""
     visitor = settled_visitor(browser, "raft", seed)
-    said = " ".join(press(visitor, "Crash the leader").said)
+    it = Experimenter(visitor)
+    it.do(("node.click", it.servers[0]))
+    said = " ".join(visitor.said)
     assert (f"{rivals} time out, and each" in said and "The vote is split" in said) == bool(rivals)
     assert visitor.untrue == {}
 

@@ -52,7 +52,7 @@ const ofLog = (followersOf, message, rule) =>
     write,
     followersOf,
     () => ({message, count: 1, rule}),
-    s => Boolean(s.leader) && !clientOf(s).pending,
+    s => Boolean(s.leader) && !clientOf(s).pending && followersOf(s).every(id => s.state(id).leaderId === s.leader),
     s => holderFirst(s, followersOf(s)),
   );
 
