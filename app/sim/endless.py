@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import sys
 import threading
+import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from types import FrameType
@@ -13,8 +14,10 @@ from app.sim.errors import Refused
 LOOK = 0.5
 """Seconds between two looks."""
 PATIENCE = 10
-"""So many looks in a row may find the same call at work; handlers take microseconds. Looks are counted, not
-seconds, because a computer may sleep."""
+"""The number of looks in a row that may find the same call at work; handlers take microseconds. Looks are
+counted, not seconds, because a computer may sleep."""
+IDLE_SHARE = 0.005
+"""A process that uses less than this share of a processor is waiting for something."""
 _own: set[str] = set()
 
 
@@ -55,13 +58,21 @@ def _watch(thread: int, error: type[BaseException], caller: FrameType | None, ov
     import ctypes  # which a browser lacks
 
     last: FrameType | None = None
-    seen = 0
+    seen, used = 0.0, time.process_time()
     while not over.wait(LOOK):
         call = _own_call(sys._current_frames().get(thread), caller)
-        last, seen = call, (seen + 1 if call is not None and call is last else 0)
+        before, used = used, time.process_time()
+        is_same = call is not None and call is last
+        last, seen = call, (seen + weight_of_look((used - before) / LOOK) if is_same else 0)
         if seen >= PATIENCE:
             ctypes.pythonapi.PyThreadState_SetAsyncExc(ctypes.c_ulong(thread), ctypes.py_object(error))
             last, seen = None, 0
+
+
+def weight_of_look(processor_share: float) -> float:
+    """Return how much a look counts. On a busy machine a call that ends takes longer, so a look counts only
+    by the share of a processor that the process has had. A call that waits uses none, and counts in full."""
+    return 1.0 if processor_share < IDLE_SHARE else min(1.0, processor_share)
 
 
 def _own_call(frame: FrameType | None, caller: FrameType | None) -> FrameType | None:
