@@ -140,6 +140,17 @@ def test_a_lesson_says_what_l_has_done_and_has_the_switch_for_single_keys(open_p
     expect(page.locator("html")).to_have_attribute("lang", "en")
 
 
+def test_the_focused_server_is_named_by_the_role_that_the_picture_shows(open_page, served):
+    room = room_at(served, 1500, playing=True, services=["zab"], nodes=3)
+    room.command("crash n1")
+    page = open_page(room.driver)
+    server = page.locator('.node[data-node="n1"]')
+    server.focus()
+    server.click()
+    expect(server).to_have_attribute("aria-label", re.compile("following", re.IGNORECASE))
+    expect(server).to_be_focused()
+
+
 def test_of_two_leaders_of_one_term_neither_is_old(open_page, served):
     page = open_page(address_of(served, "exam-vote-on-disk/task"))
     play(page)

@@ -10,13 +10,14 @@ import {pictureShapes} from './picture.js';
 import {sceneOf} from './position.js';
 import {readerOf} from './reader.js';
 import {shotAt, shotOf} from './shot.js';
+import {wordsOf} from './shot-servers.js';
 import {shotInWords} from './shot-words.js';
 import {pointerShapes, surfaceOf} from './surface.js';
 import {timerShapes} from './timers.js';
 
 /** @import {Changed, Ctx, Shown, View} from '../../types.js' */
 /** @import {Surface} from '../stage-types.js' */
-/** @import {Layout, Shot} from './types.js' */
+/** @import {Layout, Server, Shot} from './types.js' */
 
 /** While time runs, the timer arcs around the servers are redrawn at this interval. */
 const RIM_INTERVAL_MS = 100;
@@ -42,6 +43,9 @@ const isOnlyTime = changed => Object.keys(changed).every(what => ['time', 'seq',
 /** Returns a string that changes when the picture must be redrawn. Timers are drawn separately, so it includes only whether
  * each exists, not its remaining time. @param {Shot} shot */
 const fingerprint = shot => JSON.stringify(shot, (key, value) => (key === 'timer' ? value !== null : value));
+
+/** @param {Server} server */
+const standingOf = ({status, shelf}) => `${status} ${wordsOf(shelf.role)}`;
 
 export class RingStage {
   /** @param {HTMLElement} holder @param {Ctx} ctx */
@@ -135,14 +139,15 @@ export class RingStage {
     );
   }
 
-  /** Keeps the accessible name of the focused server unchanged while time runs, because a screen reader would repeat it at
-   * every change. @param {Shot} shot @param {Shown} shown @returns {Shot} */
+  /** A screen reader repeats the focused server's name at every change. So while time runs, that name changes only with the
+   * server's role, and where a story comes to its end. @param {Shot} shot @param {Shown} shown @returns {Shot} */
   withSteadyFocus(shot, {playing}) {
-    const id =
-      playing && this.svg.contains(document.activeElement) && document.activeElement?.getAttribute('data-node');
-    const earlier = id && this.drawn?.shot.servers.find(it => it.id === id);
+    const {player} = this.ctx.playhead;
+    const isAtEnding = player?.beat && player.isLast && player.hasMoved;
+    const id = this.svg.contains(document.activeElement) && document.activeElement?.getAttribute('data-node');
+    const earlier = playing && !isAtEnding && this.drawn?.shot.servers.find(it => it.id === id);
     if (!earlier) return shot;
-    const isKept = (/** @type {Shot['servers'][0]} */ it) => it.id === id && it.status === earlier.status;
+    const isKept = (/** @type {Server} */ it) => it.id === id && standingOf(it) === standingOf(earlier);
     return {...shot, servers: shot.servers.map(it => (isKept(it) ? {...it, said: earlier.said} : it))};
   }
 
