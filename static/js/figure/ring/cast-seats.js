@@ -54,7 +54,10 @@ function fits({servers, clients}, groups, rule) {
 }
 
 /** @param {string[]} servers @param {Groups} groups */
-const bySide = (servers, groups) => [...Map.groupBy(servers, id => sideOf(groups, id)).values()].flat();
+const bySide = (servers, groups) =>
+  [...new Set(servers.map(id => sideOf(groups, id)))].flatMap(side =>
+    servers.filter(id => sideOf(groups, id) === side),
+  );
 
 /** @param {string[]} ids @returns {string[][]} the given order first */
 const permutations = ids =>
