@@ -110,10 +110,12 @@ def test_ask_me_first(open_page, served):
     expect(page.locator(".ask-first")).to_contain_text("Who will lead a majority now?")
     page.get_by_role("button", name=text("predict.choice.no-leader")).click()
     expect(page.locator(".ask-first")).to_be_hidden()
+    guess = page.locator(".what-if .guess")
+    expect(guess).to_have_text(text("predict.yours", answer=text("predict.choice.no-leader")))
     skip_to_result(page)
-    expect(page.locator(".ask-first")).to_contain_text("The answer is “Another server”.")
-    page.locator(".ask-first").get_by_role("button", name="Close").click()
-    expect(page.locator(".ask-first")).to_be_hidden()
+    expect(guess).to_contain_text("The answer is “Another server”.")
+    guess.get_by_role("button", name="Close").click()
+    expect(guess).to_be_hidden()
 
 
 def test_a_prediction_shows_its_question_then_its_story_then_its_reason(open_page, served):

@@ -34,12 +34,13 @@ def test_the_verdict_comes_with_the_answer_and_not_before(open_page, name):
     expect(reader.next).to_be_focused()
     read_until(page, "document.querySelector('.has-verdict')")
     expect(reader.caption).to_contain_text("x=8 survives")
-    expect(card).to_contain_text("You said “No”. The answer is “Either")
+    expect(page.locator(".guess")).to_contain_text("You said “No”. The answer is “Either")
+    expect(page.locator(".what-if h2")).to_be_hidden()  # the verdict has its place, and covers no server
     page.locator(OTHER_ENDING).click()
     expect(reader.caption).to_contain_text("nobody hears n2")
-    expect(card).to_be_hidden()
+    expect(page.locator(".guess")).to_be_hidden()
     read_until(page, "/x=8.* is lost/.test(document.querySelector('.caption-words').textContent)")
-    expect(card).to_be_hidden()
+    expect(page.locator(".guess")).to_be_hidden()
 
 
 def test_the_question_waits_while_marks_can_be_made(open_page):

@@ -13,7 +13,7 @@ READ_ON = """void (ctx.playhead.presented > (window.pressedAt ?? 0)
 
 def read_until(page, condition):
     """Go on from each sentence that waits, and from a question, until the condition holds."""
-    page.wait_for_function(f"() => (ctx => {condition} || {READ_ON})({CONTEXT})", polling=150)
+    page.wait_for_function(f"() => (ctx => Boolean({condition}) || {READ_ON})({CONTEXT})", polling=150)
 
 
 def go_on_from_the_marks(reader, pose):

@@ -241,11 +241,12 @@ class Overlay {
   drawPast(shown) {
     const {t} = this.ctx.i18n;
     const {store} = this.ctx;
-    const {mayDrive} = this.ctx.playhead;
+    const {mayDrive, following, player} = this.ctx.playhead;
     const late = Math.max(0, store.now - shown.time),
       events = store.head - shown.seq;
     const now = shown.live || (!events && late < LEAST);
-    hide(this.past, now || (this.isQuiet && (!shown.playing || this.ctx.playhead.following)));
+    const isLedBack = following || player?.beat; // a story comes to the present by itself
+    hide(this.past, now || (this.isQuiet && (!shown.playing || Boolean(isLedBack))));
     hide(this.facts, !now || this.isQuiet);
     const behind = late < LEAST ? t('stage.past.events', {count: events}) : this.ctx.i18n.span(late);
     const word = t(this.isQuiet ? 'actions.time.live' : mayDrive ? 'stage.past.driver' : 'stage.past', {behind});

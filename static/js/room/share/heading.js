@@ -1,6 +1,7 @@
 /** The question above a shared experiment. An author's own words are quoted, so that nobody takes them for ours. */
 
 import {button, h, hide, icon, replace, set, text} from '../../core/dom.js';
+import {topRow} from '../views/top-row.js';
 
 export class Heading {
   /** @param {import('../../types.js').I18n} i18n @param {() => unknown} again tells the experiment from its start */
@@ -8,10 +9,7 @@ export class Heading {
     this.i18n = i18n;
     this.words = h('h2');
     this.again = button('quiet', again, [icon('again'), h('span')]);
-    this.root = h('div', {class: 'what-if'}, [this.words, this.again]);
-    document.getElementById('stage')?.before(this.root);
-    const {style} = document.body;
-    new ResizeObserver(() => style.setProperty('--what-if', `${this.root.offsetHeight}px`)).observe(this.root);
+    this.root = topRow().appendChild(h('div', {class: 'what-if-question'}, [this.words, this.again]));
   }
 
   /** @param {string} title @param {boolean} isAuthors */

@@ -1,11 +1,12 @@
 /** *Ask me first*, and a shared link's question. At a story's first beat, a question about its end takes the place of the large
- * buttons. The verdict comes there too, once the story has shown the answer. */
+ * buttons. The guess then stands above the picture, and its verdict once the story has shown the answer. */
 
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {tryStyles} from '../../core/styles.js';
 import {answerIn} from '../../figure/story/motion.js';
 import {predictionFor, wordsOf} from '../../figure/story/prediction.js';
 import {unconcluded, uncounted} from '../../figure/unconcluded.js';
+import {topRow} from './top-row.js';
 
 /** @import {Ctx} from '../../types.js' */
 /** @import {Prediction} from '../../lenses/shared/predictions/cluster.js' */
@@ -24,6 +25,7 @@ class AskFirst {
     this.buttons = buttons;
     this.root = Object.assign(document.createElement('section'), {className: 'ask-first'});
     buttons.append(this.root);
+    this.row = topRow().appendChild(Object.assign(document.createElement('div'), {className: 'guess', hidden: true}));
     const {story, lenses, i18n} = ctx;
     if (story) story.predict = origin => (story.asksFirst || story.isPosed ? predictionFor(ctx, origin) : null);
     const usual = lenses.onStage;
@@ -68,10 +70,11 @@ class AskFirst {
 
   /** Only a question takes the focus, and it hands it to the forward button. @param {Prediction|null} open @param {Guess|null} guess */
   show(open, guess) {
-    const hadFocus = this.root.contains(document.activeElement);
+    const hadFocus = [this.root, this.row].some(el => el.contains(document.activeElement));
     Object.assign(this, {open, guess});
     this.buttons.classList.toggle('is-asking', Boolean(open));
-    this.buttons.classList.toggle('has-verdict', Boolean(guess?.isJudged));
+    this.row.classList.toggle('has-verdict', Boolean(guess?.isJudged));
+    this.row.hidden = !guess;
     this.render();
     const focused = open
       ? this.root.querySelector('button')
@@ -82,7 +85,8 @@ class AskFirst {
 
   render() {
     const {open, guess} = this;
-    render(open ? this.question(open) : guess?.isJudged ? this.verdict(guess) : nothing, this.root);
+    render(open ? this.question(open) : nothing, this.root);
+    render(guess ? (guess.isJudged ? this.verdict(guess) : html`<p>${this.youSaid(guess)}</p>`) : nothing, this.row);
   }
 
   /** @param {Prediction} prediction */
@@ -94,19 +98,26 @@ class AskFirst {
   }
 
   /** @param {Guess} guess */
-  verdict({prediction, choice, isExplained}) {
+  youSaid({prediction, choice}) {
+    const {i18n} = this.ctx;
+    return i18n.t('predict.yours', {answer: wordsOf(prediction, i18n).choices[choice]});
+  }
+
+  /** @param {Guess} guess */
+  verdict(guess) {
+    const {prediction, choice, isExplained} = guess;
     const {i18n} = this.ctx;
     const {t, gap} = i18n;
     const {choices, reason} = wordsOf(prediction, i18n);
     const truth = prediction.choices.indexOf(prediction.truth);
     const verdict = t(choice === truth ? 'predict.right' : 'predict.wrong', {answer: choices[truth]});
-    return html`<p data-announce>${t('predict.yours', {answer: choices[choice]})}${gap}<b>${verdict}</b>${isExplained ? '' : gap + reason}</p>
+    return html`<p data-announce>${this.youSaid(guess)}${gap}<b>${verdict}</b>${isExplained ? '' : gap + reason}</p>
       <button type="button" class="quiet" aria-label=${t('predict.close')} @click=${() => this.show(null, null)}>✕</button>`;
   }
 }
 
 /** @param {HTMLElement} buttons @param {Ctx} ctx */
 export async function mountAskFirst(buttons, ctx) {
-  await Promise.all([ctx.i18n.more('predictions'), tryStyles('ask-first')]);
+  await Promise.all([ctx.i18n.more('predictions'), tryStyles('ask-first'), tryStyles('what-if')]);
   return new AskFirst(buttons, ctx);
 }
