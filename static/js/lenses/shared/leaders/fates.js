@@ -3,6 +3,7 @@
 import {holdersOf} from '../conclusions/majorities.js';
 import {eachFate, hearsNothing, sinceRequest, waitsInVain} from '../fates.js';
 import {Scene} from '../scene.js';
+import {requestOf} from './stake.js';
 import {hasReadStale} from './stale-reads.js';
 
 /** @import {Event as TraceEvent, Fields} from '../../../types.js' */
@@ -51,6 +52,10 @@ const verdictsOn = (log, scene, entry) =>
  * @param {Log} log @param {Moment} moment @param {Entry} entry */
 function isGone(log, moment, entry) {
   const [verdicts, holders] = [verdictsOn(log, moment, entry), holdersOf(log, moment, entry)];
+  // After a disk has been erased, another command can get the same index and term.
+  const isOther = (/** @type {Entry} */ it) =>
+    it.place === entry.place && requestOf(it.op ?? {}) !== requestOf(entry.op);
+  if (holders.length && holders.every(id => log.entriesOf(moment.state(id)).some(isOther))) return true;
   if (holders.some(id => moment.up.includes(id))) return false;
   return verdicts.includes('lost') || (!holders.length && verdicts.every(it => it === 'open'));
 }
