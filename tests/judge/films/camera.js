@@ -17,7 +17,7 @@ import {Truth} from './truth.js';
  * @property {string} sentence
  * @property {string} place the sentence's number in its story, or its step in a lesson
  * @property {string} [step] of a lesson. Its question counts as a step of its own
- * @property {boolean} hidesClients whether a lesson's author has hidden them
+ * @property {string[]} hidden what a lesson's author has hidden, such as `clients`
  * @property {'begins'|'midway'|'rests'} phase
  * @property {{text: string, tone: string}[]} words the coloured words of the sentence
  * @property {string[]} untrue the sentence's claims (tests/judge/claims) that have failed since the frame before
@@ -50,7 +50,7 @@ export function frameNow(ctx, {sizes, drawn}, told) {
   return {
     untrue: [],
     ...told,
-    hidesClients: Boolean(ctx.direction?.hide?.includes('clients')),
+    hidden: ctx.direction?.hide ?? [],
     shot,
     truth: new Truth(shown.view, ctx.lens),
     i18n: ctx.i18n,

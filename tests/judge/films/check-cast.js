@@ -37,10 +37,10 @@ export function* seats(frame, earlier) {
 }
 
 /** A client may leave the cluster, and a lesson's author may hide them all. @param {Frame} frame @param {Frame[]} earlier */
-export function* presence({shot, truth, hidesClients}, earlier) {
+export function* presence({shot, truth, hidden}, earlier) {
   const before = earlier.at(-1)?.shot;
   const drawn = idsOf([...shot.servers, ...shot.clients]);
-  for (const id of before ? idsOf([...before.servers, ...(hidesClients ? [] : before.clients)]) : [])
+  for (const id of before ? idsOf([...before.servers, ...(hidden.includes('clients') ? [] : before.clients)]) : [])
     if (!drawn.includes(id) && id in truth.view.nodes) yield `${id} has vanished`;
 }
 

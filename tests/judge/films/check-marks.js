@@ -185,26 +185,28 @@ export function* comparison(frame, earlier) {
   if (lesser && ![frame, ...earlier].some(isTrueIn)) yield `“${words}” is not true of ${from} and ${to}`;
 }
 
-/** Whether no server has a write that this client was told is done. @param {Truth} truth */
+/** Whether there is a leader, and no server has a write that this client was told is done. @param {Truth} truth */
 function hasLostConfirmedWrite(truth, id) {
   const answer = truth.asks(id).answers?.at(-1);
   if (!['raft', 'multi-paxos', 'zab'].includes(truth.lens.service) || answer?.op !== 'put' || truth.asks(id).pending) return false;
   const has = server =>
     truth.state(server).sessions?.[id]?.serial >= answer.serial ||
     truth.logs[server].some(({command}) => command?.client === id && command.serial === answer.serial);
-  return !truth.servers.some(has);
+  return truth.servers.some(it => truth.isElected(it)) && !truth.servers.some(has);
 }
 
-/** @param {Frame} frame */
+/** A face must not give away the answer to an open question. @param {Frame} frame */
 export function* faces(frame) {
   const {shot, truth, phase} = frame;
   const lost = lostIn(frame).map(({cell}) => cell.discarded.text);
-  for (const {id, mood} of shot.clients.filter(it => it.id in truth.view.nodes)) {
+  for (const {id, mood, answer} of shot.clients.filter(it => it.id in truth.view.nodes)) {
     const {pending, answers} = truth.asks(id);
     const last = pending ?? answers?.at(-1);
     if (SMILES.includes(mood) && shot.shelves.imbalance && last?.op === 'transfer') yield `${id} smiles beside “${shot.shelves.imbalance.text}”`;
-    if (mood === 'glad' && hasLostConfirmedWrite(truth, id)) yield `${id} smiles, but ${valueOf(last)} is lost`;
+    if (mood === 'glad' && !truth.lens.isUnconcluded && hasLostConfirmedWrite(truth, id)) yield `${id} smiles, but ${valueOf(last)} is lost`;
     if (mood === 'glad' && pending) yield `${id} smiles, but has no answer yet`;
+    const isSilent = answer.some(({text}) => text === frame.i18n.t('stage.fate.unanswered'));
+    if (isSilent && answers && !pending) yield `${id} is said to have no answer, but has one`;
     const isKept = truth.entries.some(({command}) => command?.client === id && command.serial === pending?.serial);
     if (mood === 'waiting' && phase === 'rests' && lost.includes(valueOf(pending)) && !isKept)
       yield `${id} just waits, although ${valueOf(pending)} is lost`;

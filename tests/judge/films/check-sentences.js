@@ -9,7 +9,8 @@ import {plain} from './truth.js';
 const escaped = text => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 const has = (text, word) => new RegExp(`(?<![\\w=]|\\d\\.)${escaped(word)}(?![\\w=]|\\.\\d)`).test(plain(text));
 
-/** Servers and values count as drawn at a laptop's size and at a phone's. @param {Frame} frame @param {Frame[]} earlier */
+/** A value is asked for if the cluster has it in this story or step, and the author has not hidden the board.
+ * A snapshot's cell stands for all its values. @param {Frame} frame @param {Frame[]} earlier */
 export function* names(frame, earlier) {
   const {sentence, shot, truth, texts, i18n, phase} = frame;
   if (phase !== 'rests') return;
@@ -21,8 +22,11 @@ export function* names(frame, earlier) {
     if (!isDrawn(id, shot.clients)) yield `${name} is not drawn`;
     else if (!texts.some(text => has(text, name))) yield `${name}'s face has no name`;
   }
-  const values = new Set([frame, ...earlier].flatMap(it => it.truth.values));
-  for (const value of values) if (has(sentence, value) && !texts.some(text => has(text, value))) yield `${value} is not drawn`;
+  const frames = frame.hidden.includes('board') ? [] : [frame, ...earlier.filter(it => it.step === frame.step)];
+  const values = new Set(frames.flatMap(it => it.truth.values));
+  const compacted = truth.all.flatMap(({s}) => Object.entries(s.snapshot?.data ?? {}).map(pair => pair.join('=')));
+  const drawn = [...texts, ...compacted];
+  for (const value of values) if (has(sentence, value) && !drawn.some(text => has(text, value))) yield `${value} is not drawn`;
 }
 
 /** What an English sentence can say of the present, by its words. Authors' sentences have no other claims.
