@@ -119,12 +119,23 @@ function stateShelf(shelf, isCrashed) {
 function plainShelves(lens, moment, plot) {
   const {view, time, i18n, trace, members} = moment;
   const explained = new Moment(view, lens, time, i18n, trace);
-  const whole = lens.hasLogShelves ? undefined : lens.shelves?.(explained, plot);
+  const shelves = lens.shelves?.(explained, plot);
+  const whole = lens.hasLogShelves ? undefined : shelves;
   const shelfOf = (/** @type {string} */ id) =>
     whole
       ? stateShelf(whole.servers[id] ?? {cells: [], role: []}, view.nodes[id].status === 'crashed')
       : valueShelf(moment, explained, id, plot);
-  return {servers: Object.fromEntries(members.map(id => [id, shelfOf(id)])), hasLabels: false, waits: whole?.waits};
+  // Without logs, the only fate that a viewer can follow is that a leader lacks a confirmed write.
+  const hasLeader = moment.up.some(id => lens.standing(explained.state(id)) === 'leads');
+  const losses = Object.entries(shelves?.fates ?? {}).filter(
+    ([id, fate]) => hasLeader && fate === 'lost' && !view.nodes[id].services[lens.client].state.pending,
+  );
+  return {
+    servers: Object.fromEntries(members.map(id => [id, shelfOf(id)])),
+    hasLabels: false,
+    waits: whole?.waits,
+    fates: Object.fromEntries(losses),
+  };
 }
 
 /** @param {Lens} lens @returns {Lens} */
