@@ -32,7 +32,7 @@ CONTENTS = {
     "run": ("install", "deployment", "settings", "storage", "security"),
     "yours": ("logs", "clusters", "your-raft", "histories"),
     "build": ("scenarios", "your-protocol", "python", "api"),
-    "know": ("zookeeper", "costs", "promises", "figures"),
+    "know": ("zookeeper", "znode-backup", "costs", "promises", "figures"),
 }
 """The files at the top of docs/, by what people come for. They lead to the others. Their words are
 `manual.part.PART`, `manual.NAME` and `manual.NAME.text`."""

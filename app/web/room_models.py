@@ -206,6 +206,8 @@ class ExportedZnode(Answer):
     acl: list[ZnodeAcl]
     kind: str
     version: int
+    czxid: int
+    creates: int
     ttl: int = ABSENT
 
 

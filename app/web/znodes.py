@@ -199,7 +199,8 @@ async def export(ensemble: AnEnsemble, server: AServer, reader: AReader, path: A
 
 
 def _znode_export(path: str, node: Znode, reader: Reader) -> dict[str, Any]:
-    """Return what is needed to make the znode again. Data that is text stands as text."""
+    """Return what is needed to make the znode again, and to notice that it has changed. Data that is text
+    stands as text."""
     contents = reader.contents(path, node)
     row: dict[str, Any] = {"path": path}
     if contents["data"] is not None:
@@ -207,6 +208,7 @@ def _znode_export(path: str, node: Znode, reader: Reader) -> dict[str, Any]:
             row["text"] = contents["data"].decode()
             del contents["data"]
     row |= contents | {"kind": next(_kinds(path, node)), "version": node.version}
+    row |= {"czxid": node.czxid, "creates": node.creates}
     return row | ({"ttl": node.ttl} if node.ttl else {})
 
 

@@ -44,6 +44,26 @@ def results_of_forms_are_in_sight(page):
     expect(page.locator(".z-request")).to_be_in_viewport(ratio=1)
 
 
+def a_long_preview_of_an_import_works_by_keyboard_and_fits_a_phone(page):
+    page.get_by_role("button", name="Tools").click()
+    act(page, "Import").press("Enter")
+    expect(page.locator(".zi-dialog input[type=file]")).to_be_focused()
+    page.keyboard.press("Tab")
+    page.keyboard.insert_text(f"/={'long' * 30}=1\n/=early=2\n")
+    expect(page.locator(".zi-summary")).to_have_text("1 to create, 1 skipped")
+    for key in ("Tab", "ArrowRight", "ArrowRight"):
+        page.keyboard.press(key)
+    expect(page.locator(".zi-summary")).to_contain_text("30 to delete")
+    dress(page, PHONE)
+    expect(page.locator(".zi-dialog [type=submit]")).to_be_in_viewport(ratio=1)
+    assert page.locator(".zi-body").evaluate("it => it.scrollWidth <= it.clientWidth")
+    assert barriers(page) == []
+    dress(page, LAPTOP)
+    page.keyboard.press("Escape")
+    expect(act(page, "Import")).to_be_focused()
+    page.get_by_role("button", name="Tools").click()
+
+
 def the_shell_has_80_columns_and_its_last_line_in_sight(page):
     show(page, "shell")
     screen = page.locator(".z-screen")
@@ -100,6 +120,7 @@ def test_on_a_laptop_rows_keep_their_places_and_results_are_in_sight(open_page, 
     dress(page, LAPTOP)
     results_of_forms_are_in_sight(page)
     assert barriers(page) == []
+    a_long_preview_of_an_import_works_by_keyboard_and_fits_a_phone(page)
     the_shell_has_80_columns_and_its_last_line_in_sight(page)
 
     page.get_by_role("tree").press("End")

@@ -90,16 +90,3 @@ test('a subtree is created from the top and deleted from below, and a rename del
     assert.equal(await submitted('rename', {name}), problem);
   assert.equal(await submitted('rename', {name: '/b'}, [{...ROWS[0], withheld: true}]), 'withheld');
 });
-
-test("an import goes under the chosen znode, without ZooKeeper's own, and in parts that are small enough", async () => {
-  const imported = (root, znodes) => submitted('import', {text: JSON.stringify({zookeeper: {root}, znodes})});
-  const paths = requests => requests.map(({operations}) => operations.map(it => it.path).join(' '));
-  assert.deepEqual(await imported('/a', ROWS), multi(...copies('/a/a')));
-  const all = ['/', '/zookeeper', '/zookeeper/quota', '/zookeepers'].map(path => ({path}));
-  assert.deepEqual(paths(await imported('/', all)), ['/a/imported /a/imported/zookeepers']);
-  const large = (length, ...names) => names.map(path => ({path, data: 'A'.repeat(length)}));
-  assert.deepEqual(paths(await imported('/x', large(600_000, '/x', '/x/1', '/x/2'))), ['/a/x /a/x/1', '/a/x/2']);
-  assert.equal(await imported('/x', large(1_400_000, '/x')), 'toolarge');
-  for (const row of [{path: '/ab'}, {data: '*'}, {text: 1}, {kind: 'other'}, {ttl: 0.5}, {acl: [{perms: 1}]}])
-    assert.equal(await imported('/a', [{path: '/a', ...row}]), 'badrow', JSON.stringify(row));
-});

@@ -7,10 +7,10 @@ import pytest
 from app.learn.invent.cards import designs
 from tests.people.controls import show, text_of
 from tests.people.rooms import room_at
+from tests.people.znodes import confirm_import, open_import
 from tests.released.stored import HERE
 from tests.released.test_files import FILES
 from tests.released.test_programs import lost
-from tests.simulated.expect import expect
 
 FOLLOW = """async arg => {
   const {designNamed, idOf, playablePath, turnAt} = await import('/static/js/learn/invent/path.js');
@@ -42,7 +42,7 @@ def test_a_plans_file_opens_with_its_image(open_page, served):
 
 
 def test_an_export_of_znodes_is_imported(open_page, served):
-    """An ephemeral znode is the importing session's afterwards."""
+    """On request, an ephemeral znode is the importing session's afterwards."""
     calm = {
         "zookeeper": {"maxSessionTimeout": "1h", "tick": "500ms"},
         "client-zookeeper": {"sessionTimeout": "1h"},
@@ -55,13 +55,9 @@ def test_an_export_of_znodes_is_imported(open_page, served):
     page.get_by_role("button", name=text_of("zk.tools")).click()
     page.get_by_role("tree").press("Home")
     show(page, "znodes")  # a press outside the tree lets it follow the run again
-    if page.locator(".z-right .z-more").get_attribute("aria-expanded") == "false":
-        page.locator(".z-right .z-more").click()
-    page.locator(".z-actions").get_by_role("button", name="Import", exact=True).click()
-    page.locator(".z-form input[type=file]").set_input_files(FILES / "znodes.json")
-    expect(page.locator(".z-form")).to_contain_text("znodes.json")
-    page.locator(".z-form button.primary").click()
-    expect(page.locator(".z-status")).to_contain_text("done")
+    open_import(page, (FILES / "znodes.json").read_bytes())
+    page.get_by_label("Also create ephemeral znodes").check()
+    confirm_import(page)
     rows = json.loads((FILES / "znodes.json").read_text(encoding="utf-8"))["znodes"]
     exported = served.http.get(f"/api/rooms/{room.id}/branches/b1/znodes/export?path=/app").json()["znodes"]
     assert list(lost(rows, exported)) == []

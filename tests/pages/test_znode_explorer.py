@@ -127,7 +127,6 @@ def test_every_form_starts_where_one_types_or_confirms(page):
     for action, control in {
         "Edit": "textarea", "New child": "input[type=text]", "Watch": "[type=submit]",
         "Delete": "[type=submit]", "Copy": "input[type=text]", "Rename": "input[type=text]",
-        "Import": "input[type=file]",
     }.items():  # fmt: skip
         act(page, action).click()
         expect(focused.and_(page.locator(control))).to_have_count(1)

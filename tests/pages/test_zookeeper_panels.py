@@ -10,7 +10,7 @@ import pytest
 from tests.browser.sizes import PHONE, viewport
 from tests.people.controls import DETAILS_ON, show, text_of
 from tests.people.rooms import room_at
-from tests.people.znodes import CALM, act, exported, find, row, show_tools
+from tests.people.znodes import CALM, act, confirm_import, exported, find, open_import, row, show_tools
 from tests.simulated.expect import expect
 
 SHELL = [
@@ -240,59 +240,14 @@ def test_a_rename_loses_no_value_that_was_set_in_the_meantime(znodes, room):
     assert exported(room, "/before")[0]["text"] == "new"
 
 
-def test_an_import_that_is_refused_says_so_and_hostile_json_is_not_asked_for(znodes):
-    """A multi that fails is answered without an error of its own: one of its parts has it."""
-    page = znodes
-    find(page, "/hostile")
-
-    def bring(*rows):
-        act(page, "Import").click()
-        expect(page.locator(".z-form textarea")).to_have_value("")
-        page.locator(".z-form textarea").fill(
-            f'{{"zookeeper": {{"root": "/x"}}, "znodes": [{", ".join(rows)}]}}'
-        )
-        page.locator(".z-form button.primary").click()
-
-    bring('{"path": "/x"}', '{"path": "/evil", "text": ""}')
-    expect(page.locator(".z-form .z-problem")).to_contain_text("Entry 2 of “znodes” is not an exported znode")
-    page.get_by_role("button", name="Cancel").click()
-    bring('{"path": "/x", "text": "<b>"}', '{"path": "/x"}')
-    expect(page.locator(".z-form .z-problem")).to_contain_text("NodeExists: /hostile/x already exists.")
-    page.get_by_role("button", name="Cancel").click()
-    bring('{"path": "/x", "text": "<b>"}', '{"path": "/x/y"}')
-    expect(page.locator(".z-status")).to_contain_text("done")
-    find(page, "/hostile/x")
-    expect(page.locator(".z-data")).to_have_text("<b>")
-
-
-def test_what_was_exported_is_imported_in_several_requests_and_goes_on_from_where_it_failed(
-    znodes, room, tmp_path
-):
-    """Each request is done whole or not at all. Also as much as ZooKeeper lets into one znode comes through,
-    and can be edited."""
+def test_as_much_as_one_znode_holds_is_imported_and_can_be_edited(znodes, room):
     page = znodes
     long = "é" * 450_000
-    rows = [{"path": "/x", "text": long}, *({"path": f"/x/{n}", "text": "é"} for n in range(200))]
-    rows.append({"path": "/x/later/2", "text": "a" * 300_000})
-    file = tmp_path / "znodes.json"
-    file.write_text(json.dumps({"zookeeper": {"root": "/x"}, "znodes": rows}))
-    find(page, "/imported")
-    act(page, "Import").click()
-    page.locator(".z-form input[type=file]").set_input_files(file)
-    expect(page.locator(".z-form")).to_contain_text(file.name)
-    page.locator(".z-form button.primary").click()
-    status = page.locator(".z-status")
-    expect(status).to_contain_text("NoNode: /imported/x/later/2 or its parent does not exist.")
-    expect(status).to_contain_text("At that point, 1 of 2 requests had completed")
-    room.command("tell c1 zk 'create /imported/x/later'")
-    status.get_by_role("button", name="Go on from there").click()
-    expect(status).to_contain_text("done")
-    there = {znode["path"]: znode.get("text") for znode in exported(room, "/imported/x")}
-    assert there.pop("/imported/x/later", "") is None
-    assert there == {f"/imported{znode['path']}": znode["text"] for znode in rows}
-    find(page, "/imported/x")
+    open_import(page, f"/=long={long}\n".encode())
+    confirm_import(page)
+    find(page, "/long")
     act(page, "Edit").click()
     page.locator(".z-form textarea").fill(page.locator(".z-form textarea").input_value() + "!")
     page.locator(".z-form button.primary").click()
-    expect(status).to_contain_text("Edit /imported/x: done")
-    assert exported(room, "/imported/x")[0]["text"] == long + "!"
+    expect(page.locator(".z-status")).to_contain_text("Edit /long: done")
+    assert exported(room, "/long")[0]["text"] == long + "!"

@@ -43,10 +43,26 @@ def find(page, path):
 def act(page, name):
     """A button of the chosen znode. *More* is opened if it is not one of the usual three."""
     if name not in ("Edit", "New child", "Watch", "Stop watching"):
-        more = page.locator(".z-right .z-more")
+        more = page.locator(".z-actions .z-more")
         if more.get_attribute("aria-expanded") == "false":
             more.click()
     return page.locator(".z-actions").get_by_role("button", name=name, exact=True)
+
+
+def open_import(page, content: bytes):
+    act(page, "Import").click()
+    pick_backup(page, content)
+
+
+def pick_backup(page, content: bytes):
+    file = {"name": "backup.txt", "mimeType": "text/plain", "buffer": content}
+    page.locator(".zi-dialog input[type=file]").set_input_files(file)
+
+
+def confirm_import(page):
+    page.locator(".zi-dialog [type=submit][aria-disabled=false]").click()
+    expect(page.locator(".zi-dialog")).to_have_count(0)
+    expect(page.locator(".z-status")).to_contain_text("done")
 
 
 def exported(room, path):

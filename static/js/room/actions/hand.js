@@ -129,10 +129,9 @@ export class Hand {
   }
 
   /** Asks for one operation, as protocols/zookeeper/operations.py has it. @param {Record<string, any>} operation
-   * @param {boolean} [isAlone] it is not one of a series
    * @returns {Promise<{outcome: Promise<Outcome>}>} once it is on its way; then, what becomes of it */
-  async ask(operation, isAlone = true) {
-    const {name, seq} = await this.tell('ask', JSON.stringify(operation), isAlone && WRITES.has(operation.op));
+  async ask(operation) {
+    const {name, seq} = await this.tell('ask', JSON.stringify(operation), WRITES.has(operation.op));
     const {store} = this.ctx;
     const side = clientService(this.ctx);
     const xid = store.viewAt(seq)?.nodes[name].services[side].state.xid;

@@ -164,7 +164,7 @@ function actions(explorer, node, path) {
   };
   const save = () =>
     explorer.exportOf(path).then(
-      exported => saveFile(new Blob([JSON.stringify(exported)], {type: 'application/json'}), 'znodes.json'),
+      exported => saveFile(new Blob([exportText(exported)], {type: 'application/json'}), 'znodes.json'),
       error => ctx.actions.notice(error.message),
     );
   return html`<div class="z-actions">${usual.map(button)}
@@ -187,8 +187,16 @@ async function act(explorer, id, node, path) {
   if (hand.mayAct() !== true) await branchOff(ctx).catch(error => ctx.actions.notice(ctx.actions.explain(error)));
   if (hand.mayAct() !== true) return;
   if (id === 'unwatch') explorer.perform(t('zk.form.unwatch', {path}), {...UNWATCH_REQUEST, path});
+  else if (id === 'import')
+    import('./import-dialog.js')
+      .then(({openImport}) => openImport(explorer, path))
+      .catch(() => ctx.actions.notice(t('zk.ports.unreachable')));
   else forms.open(id, path, node);
 }
+
+/** Each znode has a line of its own, which an import can name and a diff can show. @param {{zookeeper: unknown, znodes: unknown[]}} exported */
+const exportText = ({zookeeper, znodes}) =>
+  `{"zookeeper":${JSON.stringify(zookeeper)},"znodes":[\n${znodes.map(it => JSON.stringify(it)).join(',\n')}\n]}\n`;
 
 /** @param {Explorer} explorer @param {string} id @param {any} node @param {string} path */
 function actionButton(explorer, id, node, path) {

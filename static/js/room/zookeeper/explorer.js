@@ -18,11 +18,6 @@ import {Watching} from './watching.js';
 
 /** @typedef {import('../../types.js').Shown} Shown */
 
-/** Requests that are made one after the other; `done` were made before, `lost`: nobody knows whether the first of them was.
- * @typedef {{what: string, operations: Record<string, any>[], done: number, lost: boolean}} Series */
-
-const NODE_EXISTS = -110;
-
 /** @param {HTMLElement} root @param {import('../../types.js').Ctx} ctx */
 export function mount(root, ctx) {
   root.classList.add('z-panel', 'z-explorer');
@@ -52,8 +47,6 @@ export class Explorer {
     this.status = '';
     /** The `situation` in which a request's outcome became the status; '' while none is told. */
     this.outcomeSituation = '';
-    /** What a request that failed has left undone. @type {Series|null} */
-    this.left = null;
     /** The event by which the last answered request left. */
     this.lastCall = 0;
     /** The znode that was last selected for the visitor. */
@@ -124,7 +117,7 @@ export class Explorer {
     if (this.isBesideTree) this.tree?.remove();
     this.tree = this.isBesideTree ? null : (this.tree ?? new TreeBesideRing(this.ctx));
     this.origin = committedTree(this.view, store.marks(), shown.seq, store.oldest);
-    if (this.outcomeSituation && this.outcomeSituation !== this.situation && !this.left) this.status = '';
+    if (this.outcomeSituation && this.outcomeSituation !== this.situation) this.status = '';
     this.watching.update(shown.seq);
     this.want(shown);
     render(this.panel(), this.root);
@@ -198,12 +191,11 @@ export class Explorer {
 
   /** What became of the last request. */
   statusLine() {
-    const {ctx, status, left, lastCall} = this;
+    const {ctx, status, lastCall} = this;
     const {t} = ctx.i18n;
     if (!status) return nothing;
-    const next = left
-      ? html`<button type="button" class="button small" @click=${() => this.carryOut(left)}>${t('zk.goon')}</button>`
-      : lastCall && !this.isBesideTree
+    const next =
+      lastCall && !this.isBesideTree
         ? html`<button type="button" class="p-link" @click=${() => ctx.journey.follow(lastCall)}>${t('zk.follow')}</button>`
         : nothing;
     return html`<p class="z-status z-request" data-announce>${status} <span data-announce="off">${next}</span></p>`;
@@ -226,61 +218,32 @@ export class Explorer {
   tell(sentence) {
     this.status = sentence;
     this.outcomeSituation = '';
-    this.left = null;
     this.lastCall = 0;
     this.again();
   }
 
-  /** Makes these requests, one after the other, and says what became of them; after one that fails, none is made.
-   * @param {string} what @param {...Record<string, any>} operations */
-  perform(what, ...operations) {
-    return this.carryOut({what, operations, done: 0, lost: false});
-  }
-
-  /** @param {Series} series */
-  async carryOut({what, operations, done, lost}) {
+  /** Makes a request, and says what became of it. @param {string} what @param {Record<string, any>} operation */
+  async perform(what, operation) {
     const {t} = this.ctx.i18n;
-    const all = done + operations.length;
-    let outcome = null;
-    for (const [i, operation] of operations.entries()) {
-      this.tell(
-        !this.ctx.playhead.playing
-          ? t('zk.underway.paused', {what})
-          : all > 1
-            ? t('zk.underway.part', {what, done: done + 1, of: all})
-            : t('zk.underway', {what}),
-      );
-      outcome = await this.request(operation, all === 1);
-      const {error, at} = outcome;
-      const wasDone = lost && i === 0 && error === NODE_EXISTS && at === 0; // before its answer was lost
-      if (error !== 0 && !wasDone) {
-        if (all > 1) {
-          this.left = {what, operations: operations.slice(i), done, lost: error === null};
-          outcome.said += ` ${t('zk.left', {done, of: all})}`;
-        }
-        break;
-      }
-      done++;
-      outcome.said = t('zk.done', {what});
-    }
-    this.status = outcome?.said ?? '';
+    this.tell(t(this.ctx.playhead.playing ? 'zk.underway' : 'zk.underway.paused', {what}));
+    const outcome = await this.request(operation);
+    this.status = outcome.error === 0 ? t('zk.done', {what}) : outcome.said;
     this.outcomeSituation = this.situation;
     this.refresh();
     this.again();
     return outcome;
   }
 
-  /** @param {Record<string, any>} operation @param {boolean} [isAlone] it is not one of a series
-   * @returns {Promise<{error: number|null|undefined, at: number, said: string}>} `at`: which part of a multi failed;
-   *   `error` undefined: it was not sent */
-  async request(operation, isAlone = true) {
+  /** @param {Record<string, any>} operation
+   * @returns {Promise<{error: number|null|undefined, said: string}>} `error` undefined: it was not sent */
+  async request(operation) {
     try {
-      const reply = await (await this.hand.ask(operation, isAlone)).outcome;
+      const reply = await (await this.hand.ask(operation)).outcome;
       const {error, at} = failureOf(reply);
       if (reply.call) this.lastCall = reply.call;
-      return {error, at, said: error === 0 ? '' : this.errorText(error, at < 0 ? operation : operation.operations[at])};
+      return {error, said: error === 0 ? '' : this.errorText(error, at < 0 ? operation : operation.operations[at])};
     } catch (error) {
-      return {error: undefined, at: -1, said: this.ctx.actions.explain(error)};
+      return {error: undefined, said: this.ctx.actions.explain(error)};
     }
   }
 

@@ -2,26 +2,17 @@
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {openDialog} from '../../core/dialog.js';
-import {pickedFile, readTextFile} from '../../core/textfile.js';
 import {GUARDED_BY, conflictOf} from './conflicts.js';
+import {FLAGS, MAX_REQUEST_BYTES, MAX_TTL_MS, OPEN, createRequest, dataOf, isName} from './creating.js';
 import {aclSentence} from './detail.js';
 import {originalWithChanges, textInBox} from './editing.js';
-import {PERMS, base64Of, bytesOf, fromHex, join, nameOf, textOf} from '../../figure/zookeeper-values.js';
+import {PERMS, base64Of, bytesOf, fromHex, join, textOf} from '../../figure/zookeeper-values.js';
 import {WATCH_REQUESTS} from './watching.js';
 
 /** @import {Explorer} from './explorer.js' */
 
-const OPEN = [{perms: 31, scheme: 'world', id: 'anyone'}];
-const FLAGS = {persistent: 0, ephemeral: 1, container: 4, ttl: 5};
-/** ZooKeeper takes no larger request (jute.maxbuffer). */
-const LARGEST = 1_048_575;
-/** So many characters it is as JSON, with its data in base64. */
-const MOST = Math.floor((LARGEST * 4) / 3);
-/** So much of it is no operation, in a multi. */
-const EMPTY = JSON.stringify({op: 'multi', operations: []}).length;
-/** No file that is larger is an export. */
-const LONGEST_FILE = 50_000_000;
-const LONGEST_TTL = 2 ** 40 - 1;
+/** The characters that the largest request has as JSON, with its data in base64. */
+const MAX_JSON_CHARS = Math.floor((MAX_REQUEST_BYTES * 4) / 3);
 
 /** The time for which a form waits for its answer. Then it makes way for the picture, and returns if its request fails. */
 const ANSWER_WAIT_MS = 1500;
@@ -46,7 +37,7 @@ export class Forms {
 
   /** @param {string} id @param {string} path @param {any} node */
   open(id, path, node) {
-    if (id === 'edit' && node.dataLength > LARGEST) return this.explorer.tell(this.t('zk.form.toolarge'));
+    if (id === 'edit' && node.dataLength > MAX_REQUEST_BYTES) return this.explorer.tell(this.t('zk.form.toolarge'));
     if (id === 'edit' && node.withheld) return this.explorer.ctx.actions.notice(this.t('zk.data.withheld'));
     const data = id === 'edit' ? node.data : '';
     const bytes = bytesOf(data);
@@ -55,7 +46,6 @@ export class Forms {
       face: text === null && bytes?.length ? 'base64' : 'text',
       text: text === null ? (data ?? '') : textInBox(text),
       null: data === null,
-      file: '',
       name: id === 'create' ? '' : id === 'copy' ? `${path}-copy` : path,
       kind: id === 'watch' ? 'data' : 'persistent',
       sequential: false,
@@ -143,30 +133,9 @@ export class Forms {
         return html`<fieldset class="z-kinds">${this.kindChoice(form, Object.keys(WATCH_REQUESTS), kind => t(`zk.watch.${kind}`))}<p class="p-aside">${t(`zk.watch.${form.fields.kind}.text`)}</p></fieldset>`;
       case 'acl':
         return this.aclFields(form);
-      case 'import':
-        return html`<label class="button small z-file">${t('zk.form.file')}<input type="file" data-focus accept=".json,application/json"
-        @change=${(/** @type {Event} */ e) => this.take(form, pickedFile(e))}></label> <span class="p-aside">${form.fields.file}</span>
-        <textarea class="z-text" rows="8" spellcheck="false" aria-label=${t('zk.form.json')} .value=${form.fields.text} @input=${this.set('text')}></textarea>
-        <p class="p-aside">${t('zk.form.ephemerals')}</p>`;
       default:
         return nothing;
     }
-  }
-
-  /** @param {Form} form @param {File|undefined} file */
-  async take(form, file) {
-    if (!file) return;
-    const {fields} = form;
-    form.problem = file.size > LONGEST_FILE ? this.t('errors.too-large', {limit: LONGEST_FILE}) : '';
-    if (!form.problem) {
-      await readTextFile(file).then(
-        text => Object.assign(fields, {file: file.name, text}),
-        error => {
-          form.problem = error.textIn(this.explorer.ctx.i18n);
-        },
-      );
-    }
-    this.explorer.again();
   }
 
   /** Says what somebody else has done to the znode since the form was opened. @param {Form} form */
@@ -307,25 +276,22 @@ export class Forms {
       return null;
     });
     if (this.form !== form) return; // it was cancelled while the znode was read
-    const requests = operation && form.id === 'import' ? inParts(operation.operations) : [operation ?? {}];
-    if (operation && requests.some(request => JSON.stringify(request).length > MOST))
-      form.problem = this.t('zk.form.toolarge');
-    if (operation && !form.problem) return this.send(form, requests);
+    if (operation && JSON.stringify(operation).length > MAX_JSON_CHARS) form.problem = this.t('zk.form.toolarge');
+    if (operation && !form.problem) return this.send(form, operation);
     form.phase = 'open';
     this.explorer.again();
     return this.revealProblem();
   }
 
-  /** What was typed is kept until the request has succeeded. Of several, the panel keeps those that are left.
-   * @param {Form} form @param {Record<string, any>[]} requests */
-  async send(form, requests) {
+  /** What was typed is kept until the request has succeeded. @param {Form} form @param {Record<string, any>} operation */
+  async send(form, operation) {
     const {explorer} = this;
-    const mayReturn = requests.length === 1 && !WITHOUT_INPUT.includes(form.id);
+    const mayReturn = !WITHOUT_INPUT.includes(form.id);
     const closeIt = () => this.form === form && this.close();
     const isAnsweredAtOnce = mayReturn && explorer.isBesideTree && explorer.ctx.playhead.playing;
     if (!isAnsweredAtOnce) closeIt();
     const timer = setTimeout(closeIt, ANSWER_WAIT_MS);
-    const outcome = await explorer.perform(this.t(`zk.form.${form.id}`, {path: form.path}), ...requests);
+    const outcome = await explorer.perform(this.t(`zk.form.${form.id}`, {path: form.path}), operation);
     clearTimeout(timer);
     if (!mayReturn || !outcome || outcome.error === 0 || (this.form && this.form !== form)) closeIt();
     else this.show(Object.assign(form, {phase: 'open', problem: outcome.said}));
@@ -342,16 +308,15 @@ export class Forms {
       if (!isName(name)) throw new Error(t('zk.form.badname'));
       if (
         fields.kind === 'ttl' &&
-        !(Number.isInteger(Number(fields.ttl)) && fields.ttl > 0 && fields.ttl <= LONGEST_TTL)
+        !(Number.isInteger(Number(fields.ttl)) && fields.ttl > 0 && fields.ttl <= MAX_TTL_MS)
       )
-        throw new Error(t('zk.form.badttl', {most: LONGEST_TTL}));
+        throw new Error(t('zk.form.badttl', {most: MAX_TTL_MS}));
       const isSequential = fields.sequential && fields.kind !== 'container'; // its box is hidden then, but may be ticked
-      return this.create(join(path, name), this.data(form), fields.kind, isSequential, OPEN, Number(fields.ttl));
+      return createRequest(join(path, name), this.data(form), fields.kind, isSequential, OPEN, Number(fields.ttl));
     }
     if (id === 'watch') return {...WATCH_REQUESTS[fields.kind], path};
     if (id === 'delete') return {op: 'delete', path, version: stat.version};
     if (id === 'acl') return {op: 'setACL', path, acl: form.acl, version: stat.aversion};
-    if (id === 'import') return this.importing(path, fields.text);
     const query = id === 'copy' ? this.explorer.source.query : this.explorer.committedQuery;
     /** @type {any[]} */ const rows = (await this.explorer.exportOf(path, query)).znodes;
     // A rename only deletes what it has copied: a value that was set in the meantime must not be lost.
@@ -363,7 +328,7 @@ export class Forms {
     this.checkWhole(rows);
     if (to === path || to.startsWith(`${path}/`)) throw new Error(t('zk.form.inside'));
     const creations = rows.map(row =>
-      this.create(to + row.path.slice(path.length), dataOf(row), row.kind, false, row.acl, row.ttl),
+      createRequest(to + row.path.slice(path.length), dataOf(row), row.kind, false, row.acl, row.ttl),
     );
     return {op: 'multi', operations: id === 'copy' ? creations : [...creations, ...removals]};
   }
@@ -386,96 +351,13 @@ export class Forms {
     return base64Of(bytes);
   }
 
-  /** @param {string} path @param {string|null} data @param {string} kind @param {boolean} sequential @param {any[]} acl @param {number} [ttl] */
-  create(path, data, kind, sequential, acl, ttl) {
-    const flags =
-      FLAGS[/** @type {'persistent'} */ (kind)] + (kind === 'ttl' ? Number(sequential) : sequential ? 2 : 0);
-    const op = kind === 'container' ? 'createContainer' : kind === 'ttl' ? 'createTTL' : 'create';
-    return {op, path, data, acl, flags, ...(kind === 'ttl' && {ttl: ttl ?? 60000})};
-  }
-
   /** A znode whose data was withheld would be created empty. @param {any[]} rows of an export */
   checkWhole(rows) {
     const row = rows.find(({withheld}) => withheld);
     if (row) throw new Error(this.t('zk.form.withheld', {path: row.path}));
   }
-
-  /** What an export has, under `path` in place of its own root. @param {string} path @param {string} text */
-  importing(path, text) {
-    const {t} = this;
-    /** @type {any} */ let given;
-    try {
-      given = JSON.parse(text);
-    } catch {
-      throw new Error(t('zk.form.nojson'));
-    }
-    const root = given?.zookeeper?.root;
-    if (typeof root !== 'string' || !Array.isArray(given.znodes)) throw new Error(t('zk.form.noexport'));
-    const to = join(path, nameOf(root) || 'imported');
-    const wrong = given.znodes.findIndex((/** @type {any} */ row) => !isRow(row, root));
-    if (wrong >= 0) throw new Error(t('zk.form.badrow', {number: wrong + 1, root}));
-    const rows = given.znodes.filter((/** @type {any} */ row) => !`${row.path}/`.startsWith('/zookeeper/'));
-    if (!rows.length) throw new Error(t('zk.form.norows'));
-    this.checkWhole(rows);
-    const moved = (/** @type {string} */ p) => (root === '/' ? (p === '/' ? to : to + p) : to + p.slice(root.length));
-    return {
-      op: 'multi',
-      operations: rows.map((/** @type {any} */ row) =>
-        this.create(moved(row.path), dataOf(row), row.kind ?? 'persistent', false, row.acl ?? OPEN, row.ttl),
-      ),
-    };
-  }
 }
-
-/** Requests that are small enough, each all or nothing. @param {Record<string, any>[]} operations */
-function inParts(operations) {
-  /** @type {{op: string, operations: Record<string, any>[]}[]} */ const parts = [];
-  let room = 0;
-  for (const operation of operations) {
-    const size = JSON.stringify(operation).length + 1;
-    if (size > room) {
-      parts.push({op: 'multi', operations: []});
-      room = MOST - EMPTY;
-    }
-    /** @type {any} */ (parts.at(-1)).operations.push(operation);
-    room -= size;
-  }
-  return parts;
-}
-
-/** As ZooKeeper has them, of what one can type. @param {string} name */
-const isName = name =>
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what no name has
-  name !== '' && name !== '.' && name !== '..' && !/[/\u0000-\u001f\u007f-\u009f\ud800-\uf8ff\ufff0-\uffff]/.test(name);
 
 /** People also type the new znode's whole path, or its name after a slash. @param {string} parent @param {string} typed */
 const childName = (parent, typed) =>
   typed.startsWith(`${parent}/`) ? typed.slice(parent.length + 1) : typed.replace(/^\//, '');
-
-/** Whether it is what an export has of one znode, at or below `root`. @param {any} row @param {string} root */
-function isRow(row, root) {
-  const {path, text, data, kind = 'persistent', acl = OPEN, ttl = 1} = row ?? {};
-  const below = typeof path === 'string' && (path === root || path.startsWith(root === '/' ? '/' : `${root}/`));
-  const bytes =
-    typeof text === 'string' || (text === undefined && (data === null || data === undefined || isBase64(data)));
-  return (
-    below &&
-    bytes &&
-    Object.hasOwn(FLAGS, kind) &&
-    Number.isInteger(ttl) &&
-    Array.isArray(acl) &&
-    acl.every(a => Number.isInteger(a?.perms) && typeof a.scheme === 'string' && typeof a.id === 'string')
-  );
-}
-
-/** @param {any} text */
-function isBase64(text) {
-  try {
-    return typeof text === 'string' && bytesOf(text) !== null;
-  } catch {
-    return false;
-  }
-}
-
-/** @param {any} row of an export */
-const dataOf = row => ('text' in row ? base64Of(new TextEncoder().encode(row.text)) : (row.data ?? null));

@@ -1,5 +1,6 @@
 /** The selected znode as a server has it. It is fetched again when that server's tree has changed, or another moment is shown. */
 
+import {answered} from '../../core/api.js';
 import {Latest} from '../../core/latest.js';
 import {ask} from '../../core/server.js';
 
@@ -18,9 +19,7 @@ export const momentQuery = ({store}, {live, seq}) => (live || seq >= store.head 
  * @param {import('../../types.js').Ctx} ctx @param {string} url with a query */
 export async function fetchZnodes({i18n, connection}, url) {
   const response = await ask(`${url}&lang=${i18n.lang()}`, {headers: {'Quorumscope-Page': connection.page}});
-  const body = await response.json();
-  if (!response.ok) throw new Error(body.message);
-  return body;
+  return answered(response);
 }
 
 export class Source {
