@@ -12,7 +12,7 @@ import {leader, lens, server} from './hand-made-raft.js';
 import {Written} from './hand-made-traces.js';
 import {NO_PLOT, i18n, lensOf, momentOf, viewOf} from './hand-made.js';
 
-const STORY = {...NO_PLOT, told: [{before: {seq: 0}}]};
+const STORY = {...NO_PLOT, told: [{narration: {}, before: {seq: 0}}]};
 
 test('a refusal stands until its sender says yes or an end crashes, and only those to one server are drawn', () => {
   const standing = (replies, down = [], named = []) => {

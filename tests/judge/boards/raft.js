@@ -27,7 +27,7 @@ function isPhaseTrue({steps, at, election, client, serial, about}, {state, membe
   const [, candidate, votes, needs] = /^(\S+) has (\d+) \S*votes?, needs (\d+)/.exec(steps[at] ?? '') ?? [];
   if (election && at < steps.length && steps.at(-1).endsWith(' leads')) return false;
   if (candidate) return state(candidate).votes.length === Number(votes) && Number(needs) === Math.floor(members.length / 2) + 1;
-  const [, what, have, need] = /^(\S+) has (\d+) confirmations?, needs (\d+)/.exec(steps[at] ?? '') ?? [];
+  const [, what, have, need] = /^(\S+) counts (\d+) cop(?:y|ies), needs (\d+)/.exec(steps[at] ?? '') ?? [];
   if (/voters: has|both majorities/.test(steps[at])) return state(about.leader ?? about.node).configuration.oldVoters.length > 0;
   if (!what && steps[at]?.includes('needs')) return false; // a count in other words would go unchecked
   if (what && Number(need) !== Math.floor(members.length / 2) + 1) return false;

@@ -53,7 +53,7 @@ function isNoteTrue({id, note}, {state, events}) {
 function isPhaseTrue({steps, at, client, about}, {state, members, up, events}) {
   const isObserver = id => state(id).role === 'observing' || (up.includes(id) && !state(id).vote);
   const voters = members.filter(id => !isObserver(id));
-  const [, what, have, need] = /^(\w+)(?::| has) (\d+) (?:of|confirmations?, needs) (\d+)/.exec(steps[at] ?? '') ?? [];
+  const [, what, have, need] = /^(\w+)(?::| counts) (\d+) (?:of|cop(?:y|ies), needs) (\d+)/.exec(steps[at] ?? '') ?? [];
   const [, candidate] = /^Election: .* for (\w+)$/.exec(steps[at] ?? '') ?? [];
   const [, elected] = /^(\w+) elected$/.exec(steps[0]) ?? [];
   const votes = up.filter(id => state(id).phase !== 'broadcast' && state(id).vote?.leader === candidate).length;
