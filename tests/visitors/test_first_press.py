@@ -10,8 +10,7 @@ from tests.visitors.first_press import CENTRE_BUTTONS, Reading, read, visitor_at
 
 MAX_SENTENCES = 6
 MAX_SECONDS = 20
-SAMPLE = [("raft", 3, 0), ("raft", 5, 1), ("multi-paxos", 5, 2), ("zookeeper", 7, 0), ("paxos", 7, 3)]
-SAMPLE += [("2pc", 4, 0), ("3pc", 5, 0)]
+SAMPLE = [("raft", 5, 1), ("multi-paxos", 3, 0), ("zookeeper", 4, 0), ("paxos", 7, 3), ("3pc", 5, 0)]
 
 
 def check(reading: Reading) -> None:
@@ -43,7 +42,7 @@ def test_the_centre_button_is_quick_to_an_answer_that_says_whether_it_was_certai
 
 @pytest.mark.parametrize(
     ("earlier", "seconds"),
-    sampled(product(("election", "write", "restart"), (0, 1, 3, 6)), [("election", 0), ("write", 3)]),
+    sampled(product(("election", "write", "restart"), (0, 1, 3, 6)), [("election", 0)]),
 )
 def test_the_centre_button_is_as_quick_in_the_middle_of_another_story(browser, earlier, seconds):
     it = visitor_at(browser, "raft", 5, seed=0)
@@ -60,7 +59,7 @@ def test_the_centre_button_is_as_quick_in_the_middle_of_another_story(browser, e
     ("service", "button", "servers", "seed"),
     sampled(
         product(("raft", "multi-paxos"), ("crash-leader", "cut"), (3, 5, 7), range(9)),
-        [("raft", "crash-leader", 7, 3), ("raft", "cut", 7, 0)],
+        [("raft", "crash-leader", 7, 3)],
     ),
 )
 def test_a_fault_of_the_leader_is_followed_by_one_election(browser, service, button, servers, seed):
