@@ -63,7 +63,7 @@ test('a vote that dooms a write shows the terms of the last entries, while the w
   const [won, holder] = [leader('1a 3c 5d', 0), server('1a 2b')];
   const before = [asking('1a 3c'), holder];
   assert.equal(raftCauses(vote, before, [won, holder]), 'n1 n2 raft.terms(3 2) n12 n22');
-  assert.equal(raftCauses(vote, before, [won, server('1a 3c')]), 'n1 n2 raft.terms(3 2) n12');
+  assert.equal(raftCauses(vote, before, [won, server('1a 3c')]), 'n12');
   assert.equal(raftCauses(vote, [asking('1a 3c'), server('1a')], [won, server('1a')]), '');
   assert.equal(raftCauses(vote, before, [leader('1a 3c 6d', 0), holder]), '');
   for (const more of [{down: ['n1']}, {down: ['n2']}, {plot: NO_PLOT}, {its: unconcluded(lens)}])

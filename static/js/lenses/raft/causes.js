@@ -84,15 +84,18 @@ function standingDecision(moment, events) {
   return standing.find(({term}) => term === standing.at(-1)?.term);
 }
 
-/** Outlines the compared entries and prints their terms, for as long as their servers have them.
- * @param {Shelves['servers']} servers @param {LastEntry[]} entries @param {Moment} moment */
-function withOutlines(servers, entries, moment) {
-  const kept = entries.filter(({node, index, term}) => {
-    const s = moment.state(node);
-    return index <= lastIndex(s) && RAFT_LOG.historyOf(s, {place: index, era: term}).has;
-  });
-  const outlined = kept.map(({node, index, term}) => {
-    const note = moment.i18n.t('stage.era.term', {era: term});
+/** @param {LastEntry} entry @param {Moment} moment */
+function isKept({node, index, term}, moment) {
+  const s = moment.state(node);
+  return index <= lastIndex(s) && RAFT_LOG.historyOf(s, {place: index, era: term}).has;
+}
+
+/** Outlines the compared entries, and prints a note under each.
+ * @param {Shelves['servers']} servers @param {LastEntry[]} entries @param {(entry: LastEntry) => string} noteOf */
+function withOutlines(servers, entries, noteOf) {
+  const outlined = entries.map(entry => {
+    const {node, index} = entry;
+    const note = noteOf(entry);
     const marked = (/** @type {Cell} */ cell) => (cell.key === String(index) ? {...cell, decides: true, note} : cell);
     const shelf = servers[node];
     return [node, {...shelf, cells: shelf.cells.map(marked), log: shelf.log?.map(marked)}];
@@ -121,6 +124,10 @@ export function withCauses(shelves, moment, plot) {
   const decision = standingDecision(moment, events);
   if (!decision) return shelves;
   const {from, to, higher, lower, entries} = decision;
-  const comparison = {from, to, words: t('shelf.raft.terms', {higher, lower})};
-  return {...shelves, comparison, servers: withOutlines(shelves.servers, entries, moment)};
+  const words = t('shelf.raft.terms', {higher, lower});
+  const kept = entries.filter(it => isKept(it, moment));
+  // Once the beaten entry is gone, an arrow would point at nothing. The winner's entry then keeps the words.
+  if (kept.length < entries.length) return {...shelves, servers: withOutlines(shelves.servers, kept, () => words)};
+  const servers = withOutlines(shelves.servers, entries, ({term}) => t('stage.era.term', {era: term}));
+  return {...shelves, comparison: {from, to, words}, servers};
 }
