@@ -90,6 +90,13 @@ test('in ZAB, a server that looks again follows nobody', () => {
   assert.deepEqual(bands(server('looking', 'n2')), [undefined, undefined]);
 });
 
+test('a band of followers takes in a server that has joined since', () => {
+  const server = role => ({role, phase: 'broadcast', vote: {leader: 'n1'}, leaderAcks: ['n1', 'n2']});
+  const states = ['leading', 'following', 'following'].map(server);
+  const {members} = majorityOf(sceneOf(lensOf('zab', zab), states, toldOf([counts('synced')])));
+  assert.deepEqual(members, ['n1', 'n2', 'n3']);
+});
+
 const first = (states, told, more) => serverOf(sceneOf(RAFT, states, told, more), 'n1', {role: [], cells: []});
 
 test('a leader’s rim agrees with its band, and otherwise shows its latest count', () => {

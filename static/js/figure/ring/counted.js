@@ -1,5 +1,6 @@
 /** Works out which servers a story's sentences have counted for a quorum, and of which of them that is still true. */
 
+import {serversOf} from '../../core/leaders.js';
 import {Scene as Cluster} from '../../lenses/shared/scene.js';
 
 /** @import {Band, Narration} from '../story/types.js' */
@@ -9,6 +10,8 @@ import {Scene as Cluster} from '../../lenses/shared/scene.js';
 
 /** Matches the labels of majorities that decide something. A transaction needs every vote, so its count is not among them. */
 const DECIDING = /\.(votes|promises|acceptances|copies|synced)$/;
+/** The one label that speaks of the present, as in “5 of 5 follow n3”. */
+const FOLLOWING = 'beat.slots.synced';
 
 /** Returns the counts of a sentence, with the servers that have answered by `time`.
  * @param {Narration} narration @param {number} time @returns {Count[]} */
@@ -40,7 +43,15 @@ export function standingBand(scene) {
   const counts = countsSoFar(scene);
   const latest = counts.findLast(({members, need}) => need > 1 && members.length >= need);
   if (!latest || latest !== counts.findLast(({label}) => label === latest.label)) return null;
-  return supportersOf(scene, latest).length === latest.members.length ? latest : null;
+  if (supportersOf(scene, latest).length < latest.members.length) return null;
+  return latest.label === FOLLOWING ? withLatecomers(scene, latest) : latest;
+}
+
+/** Returns a band of followers with the voters that have joined it since it was counted. @param {Scene} scene @param {Band} band */
+function withLatecomers(scene, band) {
+  const {lens, view} = scene;
+  const others = serversOf(view, lens).filter(id => !band.members.includes(id) && !lens.isObserver?.(id));
+  return {...band, members: [...band.members, ...supportersOf(scene, {...band, members: others})]};
 }
 
 /** Returns the number to draw on a running server's rim. It is the size of that server's band, so that the two agree. Without a

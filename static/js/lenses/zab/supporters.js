@@ -8,7 +8,9 @@ import {votersOf} from './situations.js';
 const holding = supportersIn(ZAB_LOG, (scene, id, leader, label) => {
   const [voter, own] = [scene.state(id), scene.state(leader)];
   if ([voter, own].some(({vote}) => vote?.leader !== leader)) return false;
-  return label === 'beat.slots.votes' || (voter.role !== 'looking' && own.leaderAcks.includes(id));
+  const isSynchronised =
+    own.leaderAcks.includes(id) || (voter.phase === 'broadcast' && scene.reach(leader).includes(id));
+  return label === 'beat.slots.votes' || (voter.role !== 'looking' && isSynchronised);
 });
 
 /** While too few voters are up, an earlier majority would contradict the shelves' remark that says so.
