@@ -168,3 +168,14 @@ test('lined up, a cell stands in the column of its key, although its shelf lacks
   const {n1, n2} = layOut(shot, ...ROOMS.laptop).seats;
   assert.deepEqual([n1.cells[4].x, n1.cells[6].x], [n2.cells[4].x, n2.cells[6].x]);
 });
+
+test('lined-up rows stay where they are while other cells take the place of their logs', () => {
+  for (const room of Object.values(ROOMS))
+    for (const length of [3, 7, 40]) {
+      const election = shotOf(5, {picture: 'lined', shelves: {hasLabels: true, hiddenColumns: length}});
+      const log = Array.from({length}, (_, i) => ({key: String(i + 1), text: 'x=8', look: 'pale'}));
+      const servers = election.servers.map(it => ({...it, shelf: {...it.shelf, cells: log.slice(-3), log}}));
+      const logs = {...election, servers, shelves: {hasLabels: true}};
+      assert.equal(layOut(election, ...room).seats.n1.x, layOut(logs, ...room).seats.n1.x);
+    }
+});

@@ -46,17 +46,20 @@ const cellsAt = (all, visible) =>
 /** Returns which columns fit in the rows, and their left edge and total width.
  * @param {Shot} shot @param {number} width @param {Sizes} sizes @param {boolean} isPhone
  * @param {boolean} hasRolesBeside whether room is kept at the end of the rows */
-function columnsOf({servers}, width, sizes, isPhone, hasRolesBeside) {
+function columnsOf({servers, shelves}, width, sizes, isPhone, hasRolesBeside) {
   const {shelf} = fullest({servers});
   const least = isPhone ? 2.9 * sizes.disc : 0.27 * width;
   const roles = hasRolesBeside ? (isPhone ? 1.1 : 1.3) * LEAST_ROLE_EM * sizes.roleType : 0;
   const room = width - least - roles - 5 * sizes.gap;
   const visible = visibleColumns(shelf, room, sizes);
   const indent = visible[0] > 0 ? ellipsisWidth(sizes) : 0;
-  const wanted = shelf.log ? Math.max(3, visible.length) * sizes.columnWidth + indent : 1.15 * sizes.shelfWidth;
-  const shelfWidth = Math.min(room, wanted);
-  const centred = (width - shelfWidth) / 2 + (isPhone ? -4 : 0.5) * sizes.disc;
-  return {visible, indent, left: clamp(centred, least, least + room - shelfWidth), shelfWidth};
+  const widthFor = (/** @type {number|undefined} */ columns, extra = 0) =>
+    Math.min(room, columns === undefined ? 1.15 * sizes.shelfWidth : Math.max(3, columns) * sizes.columnWidth + extra);
+  // The rows stand where their logs do, also while other cells take the logs' place.
+  const placed = widthFor(shelf.log?.length ?? shelves.hiddenColumns);
+  const left = clamp((width - placed) / 2 + (isPhone ? -4 : 0.5) * sizes.disc, least, least + room - placed);
+  const shelfWidth = Math.min(least + room - left, widthFor(shelf.log && visible.length, indent));
+  return {visible, indent, left, shelfWidth};
 }
 
 /** Returns the y of the first row and the distance between rows. Space is left above for the column titles and, on a phone, the

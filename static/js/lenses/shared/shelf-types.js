@@ -60,6 +60,7 @@
  * @property {Record<string, Shelf>} servers
  * @property {boolean} hasLabels whether room is kept over the cells. It is the same at every moment of a protocol
  * @property {boolean} [hasEarlier] whether the logs begin before the cells. An ellipsis shows that
+ * @property {number} [hiddenColumns] how many columns the logs have while other cells take their place
  * @property {string[]} [columns] the titles over the whole logs, such as their indices
  * @property {string} [committed] the word for the line that follows each whole log's last committed entry
  * @property {{text: string}} [imbalance] money that is in no account, or in both, such as “1000 lost”

@@ -1,6 +1,7 @@
 /** Builds the shelves (the cells drawn beside each server) for ZAB. They show the same three positions of every
  * log, except during an election (election-shelf.js). */
 
+import {columnsOf} from '../shared/leaders/columns.js';
 import {logFates} from '../shared/leaders/fates.js';
 import {LogShelves, logCargo, rolePhrase} from '../shared/leaders/shelves.js';
 import {zxidText} from '../shared/zxids.js';
@@ -121,7 +122,8 @@ export const shelves = (moment, plot) => ({...heldBy(moment, plot), fates: logFa
 function heldBy(moment, plot) {
   const story = new LogShelves(moment, withRoomForWrites(plot, moment), ZAB);
   const shown = isElection(story) ? electionShelves(story) : (latecomerShelves(story) ?? logShelves(story));
-  return {...shown, remark: remarkOf(story), ...(story.told.length > 0 && {chatter: 'Notification'})};
+  const hiddenColumns = shown.columns ? undefined : columnsOf(story, story.outline).lined.length;
+  return {...shown, hiddenColumns, remark: remarkOf(story), ...(story.told.length > 0 && {chatter: 'Notification'})};
 }
 
 /** Returns the cell that is drawn on a message in flight, or null. A Proposal shows its transaction. A candidate's
