@@ -183,3 +183,21 @@ test('a slot of Multi-Paxos is filled if its server knows it chosen, also behind
   ])
     assert.equal(MULTI.cargo({type, src: 'n1', fields}, shown, moment)?.cell.key, key, type);
 });
+
+test('a snapshot that a sentence points at shows its values', () => {
+  const states = [server('leader', 1, [], 3, {snapshot: {lastIncludedIndex: 3, data: {x: '3', y: '7'}}})];
+  const notes = plot => shelves(states, {}, plot).servers.n1.cells.flatMap(it => it.note ?? []);
+  assert.deepEqual(notes(told({cells: [['n1', '3']]})), ['x=3, y=7']);
+  assert.deepEqual(notes({}), []);
+});
+
+test('a removed no-op is not struck out beside a write at stake', () => {
+  const before = [server('leader', 1, [A, B, {term: 1, command: null}], 1), server('follower', 1, [A], 1)];
+  const after = [server('follower', 2, [A, C], 1), server('leader', 2, [A, C], 1)];
+  const opening = viewOf(RAFT, before);
+  const {cells} = shelves(after, {}, {...told({}, opening), opening, named: {op: B.command}}).servers.n1;
+  assert.deepEqual(
+    cells.flatMap(it => it.discarded?.text ?? []),
+    ['x=2'],
+  );
+});

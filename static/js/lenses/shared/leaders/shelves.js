@@ -1,6 +1,7 @@
 /** Builds the shelves (the cells drawn beside each server) for Raft, Multi-Paxos and ZAB. They show the same positions
  * of every log, with outlines and notes that let a viewer follow the story without reading its caption. */
 
+import {shortText} from '../../values.js';
 import {entryText} from '../boards/logs.js';
 import {VALUE_TONES} from './colours.js';
 import {columnsOf} from './columns.js';
@@ -11,6 +12,8 @@ import {isWrite} from './stake.js';
 /** @import {Moment} from '../boards/moment.js' */
 /** @import {Cargo, Cell, Phrase, Plot, Shelf, Shelves, Tone} from '../shelf-types.js' */
 /** @import {Entry, LogKind} from './holdings.js' */
+
+const MOST_SNAPSHOT_VALUES = 3;
 
 /** Returns a line such as “leader · term 2”, with the role in bold.
  * @param {string} role @param {string} [detail] @returns {Phrase} */
@@ -155,7 +158,7 @@ export class LogShelves {
       const isKept = position === stake?.position && stake.tags[id]?.look === 'final';
       return isKept
         ? {key, ...this.spelling(stake), ...this.filling(stake, position), foot: t('stage.board.snapshot')}
-        : {key, text: t('board.shelf.snapshot'), look: 'pale', tone: 'muted'};
+        : {key, text: t('board.shelf.snapshot'), look: 'pale', tone: 'muted', ...this.snapshotNote(id, position)};
     }
     const isCommitted = this.knows(id, position, entry);
     const hasEra = entry.era && (isFirst || this.isEraNeeded(id, position, previous, entry));
@@ -164,6 +167,17 @@ export class LogShelves {
       ...this.spelling(entry),
       ...(isCommitted ? this.filling(entry, position) : {look: 'dashed', tone: this.toneOf(entry) ?? 'muted'}),
       ...(hasEra && kind.words.era && {foot: t(kind.words.era, entry)}),
+    };
+  }
+
+  /** Returns a note with the last values in a server's snapshot, if the sentence points at it.
+   * @param {string} id @param {number} position @returns {Partial<Cell>} */
+  snapshotNote(id, position) {
+    const data = this.isPointed(id, position) ? this.moment.state(id).snapshot?.data : undefined;
+    const values = Object.entries(data ?? {}).map(([key, value]) => `${key}=${shortText(value)}`);
+    if (!values.length) return {};
+    return {
+      note: `${values.length > MOST_SNAPSHOT_VALUES ? '… ' : ''}${values.slice(-MOST_SNAPSHOT_VALUES).join(', ')}`,
     };
   }
 
@@ -225,13 +239,15 @@ export class LogShelves {
   }
 
   /** Returns an entry that the server had at this position earlier in the story and has since removed, if there is one.
+   * A no-op would distract from a write at stake, so it counts then only if the sentence points at its cell.
    * @param {string} id @param {number} position @returns {Cell['discarded']} */
   discarded(id, position) {
     const {now} = this;
     if (now.isCompacted(id, position)) return undefined;
     const had = this.past.flatMap(({logs, shift}) => logs.at(id, position - shift) ?? []);
     const gone = had.filter(({identity}) => identity !== now.at(id, position)?.identity);
-    const entry = gone.find(this.isAtStake) ?? gone.find(it => this.toneOf(it)) ?? gone.at(0);
+    const matters = (/** @type {Entry} */ {op}) => isWrite(op) || !this.stake || this.isPointed(id, position);
+    const entry = gone.find(this.isAtStake) ?? gone.find(it => this.toneOf(it)) ?? gone.find(matters);
     if (!entry) return undefined;
     const settled = now.column(position).filter(({isCommitted}) => isCommitted);
     const isLost = isWrite(entry.op) && settled.length > 0 && settled.every(it => it.identity !== entry.identity);
