@@ -11,6 +11,7 @@ import {speakerOf, wordsOf} from './flights-words.js';
 import {along, clamp, curve, distance, mix, rounded} from './geometry.js';
 import {routeOf} from './routes.js';
 import {takenBoxes} from './taken.js';
+import {unwalledCuts} from './walls.js';
 
 /** @import {Ctx, Message, Shown, View} from '../../types.js' */
 /** @import {Cell, Tone} from '../../lenses/shared/shelf-types.js' */
@@ -71,7 +72,8 @@ export function airOf(ctx, shown, shot, layout, hovered = 0) {
   // The messages that the sentence describes come first, so that they have priority for showing their log entry and for
   // a free position.
   const isByHand = timing.state === 'arranging' || view.network.manual;
-  const few = isByHand ? trips : withoutChatter(trips, worded, shot.shelves, view);
+  const news = trips.filter(trip => !repeatsComparison(trip, shot, ctx.lens));
+  const few = isByHand ? trips : withoutChatter(news, worded, shot.shelves, view);
   const ranked = few.toSorted((a, b) => Number(b.role === 'told') - Number(a.role === 'told'));
   const all = ranked.flatMap(trip => {
     const flight = flightOf(ctx, trip, view, layout, cargoOf(trip));
@@ -84,7 +86,8 @@ export function airOf(ctx, shown, shot, layout, hovered = 0) {
   const taken = takenBoxes(shot, layout, timing.state === 'arranging');
   const flights = atFreePlaces(withoutCrossedArrows(seen, worded), taken, layout);
   const speaker = speakerOf(flights, worded, timing);
-  const words = speaker && wordsOf(ctx, speaker, flights, taken, {timing, layout, colours: shot.colours});
+  const cuts = unwalledCuts(shot);
+  const words = speaker && wordsOf(ctx, speaker, flights, taken, {timing, layout, cuts, colours: shot.colours});
   const isOnWaitingLine = shot.shelves.waits?.some(it => it.words === words?.text);
   const areDue = words && !isOnWaitingLine && (speaker.state !== 'flying' || speaker.at > 0.4);
   return {
@@ -94,6 +97,14 @@ export function airOf(ctx, shown, shot, layout, hovered = 0) {
     timing,
     layout,
   };
+}
+
+/** Whether a message is a refusal to the server that the picture's comparison already shows as beaten.
+ * @param {Trip} trip @param {Shot} shot @param {Ctx['lens']} lens */
+function repeatsComparison({m}, {shelves: {comparison}}, lens) {
+  if (m.dst !== comparison?.to || m.held) return false;
+  const {reply, ok} = lens.message(m);
+  return reply && !ok;
 }
 
 /** Returns a function that gives the cell (such as a log entry) to draw on a message. If several messages bring a server the

@@ -31,9 +31,10 @@ export function speakerOf(flights, worded, {state}) {
 
 /** Returns a message's label, at the first position on or beside its route where it covers nothing. If there is no such
  * position, the label goes in a corner of the picture.
- * @param {Ctx} ctx @param {Flight} speaker @param {Flight[]} flights @param {Box[]} taken @param {Pick<Air, 'timing'|'layout'> & {colours?: Colours}} air
+ * @param {Ctx} ctx @param {Flight} speaker @param {Flight[]} flights @param {Box[]} taken
+ * @param {Pick<Air, 'timing'|'layout'> & {colours?: Colours, cuts?: string[][]}} air the line of a link in `cuts` would strike words out
  * @returns {Words|undefined} */
-export function wordsOf(ctx, speaker, flights, taken, {timing, layout, colours}) {
+export function wordsOf(ctx, speaker, flights, taken, {timing, layout, colours, cuts = []}) {
   const text = speaker.m.held && speaker.cargo ? ctx.i18n.t('flight.held') : pillOf(ctx, speaker);
   const size = layout.sizes.roleType + (layout.geometry === 'phone' ? 0 : 2);
   const [width, height] = [widthOf(text, size) + 0.6 * size, 1.35 * size];
@@ -51,8 +52,9 @@ export function wordsOf(ctx, speaker, flights, taken, {timing, layout, colours})
   const points = WORD_PLACES.map(at => along(speaker.route, Math.min(at, speaker.cargo ? 1 : at * speaker.stop)));
   if (speaker.cargo) points.unshift(along(speaker.way, speaker.at));
   const aside = speaker.cargo ? (height + layout.sizes.cellHeight) / 2 + 1 : height;
+  const isCut = cuts.some(link => link.includes(speaker.m.src) && link.includes(speaker.m.dst));
   const shifts = [
-    ...(speaker.cargo ? [] : [[0, 0]]),
+    ...(speaker.cargo || isCut ? [] : [[0, 0]]),
     [0, -aside],
     [0, aside],
     [-0.6 * width, 0],
