@@ -67,7 +67,7 @@ test('a face shows what has become of the request, and the words begin with what
     [null, {fate: 'lost'}, 'sad', 'fate.lost'],
     ['waiting', {fate: 'committed'}, 'worried', 'fate.unanswered · fate.committed', 'fate.unanswered'],
     ['waiting', {fate: 'blocked'}, 'cross', 'fate.blocked'],
-    ['confirmed', {fate: 'unanswered'}, 'glad', 'confirmed'],
+    ['confirmed', {fate: 'unanswered'}, 'calm', 'confirmed'],
     ['confirmed', {fate: 'split', imbalance}, 'sad', 'confirmed · 1000 lost', '1000 lost'],
     ['confirmed', {imbalance}, 'worried', 'confirmed'],
     [null, {isBroken: true}, 'worried', ''],

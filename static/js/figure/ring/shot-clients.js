@@ -100,7 +100,8 @@ function exchangeOf(scene, facts, id) {
     return {requests, answers: fatePhrases(asked, fate, facts, i18n), mood: FATES[fate].mood, fate};
   if (!asked) return {requests, answers: [], mood: 'calm'};
   const {mood, tone} = OUTCOMES[asked.outcome];
-  return {requests, answers: textsOf(asked.answer).map(text => [{text, tone}]), mood};
+  const isLossWithheld = fate === 'unanswered' && mood === 'glad'; // a lesson is going to ask about it
+  return {requests, answers: textsOf(asked.answer).map(text => [{text, tone}]), mood: isLossWithheld ? 'calm' : mood};
 }
 
 /** @param {Scene} scene @param {Facts} facts @returns {Client[]} */
