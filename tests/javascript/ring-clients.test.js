@@ -8,6 +8,7 @@ import {clientsInCast} from '../../static/js/figure/ring/cast-clients.js';
 import {clientLabel} from '../../static/js/figure/ring/client-label.js';
 import {boxAround, overlaps} from '../../static/js/figure/ring/geometry.js';
 import {layOut} from '../../static/js/figure/ring/layout.js';
+import {askedBy} from '../../static/js/figure/ring/requests.js';
 import {clientsOf} from '../../static/js/figure/ring/shot-clients.js';
 import raft from '../../static/js/lenses/raft.js';
 import {NO_PLOT, i18n, lensOf, textOf, viewOf} from './hand-made.js';
@@ -118,4 +119,15 @@ test('up to four clients are apart and named, and nobody moves when the others a
         assert.deepEqual(layoutOf(picture, ids, [last], room).clients[last], layout.clients[last], what);
         assert.deepEqual(layoutOf(picture, ids, [], room).seats, layout.seats, what);
       }
+});
+
+test('an answer appears when the page has fetched its event, as after opening a link', () => {
+  const answers = [{op: 'put', key: 'x', value: '8'}];
+  const view = {...viewOf(RAFT, [], {clients: {c1: {answers}}}), seq: 2};
+  const events = [];
+  const store = {oldest: 1, viewAt: () => null, range: (from, to) => events.slice(from - 1, to)};
+  const outcome = () => askedBy({lens: RAFT, store, i18n}, view, 'c1')?.outcome;
+  assert.equal(outcome(), undefined);
+  events.push({seq: 1, kind: 'command'}, {seq: 2, node: 'c1', service: RAFT.client, why: [['answered']]});
+  assert.equal(outcome(), 'confirmed');
 });

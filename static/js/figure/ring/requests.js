@@ -7,7 +7,8 @@ import {bodyOf} from '../../core/events.js';
 /** A client's latest answer is searched for in this many past events. */
 const MOST_EVENTS = 2000;
 
-/** @type {WeakMap<View, {action?: Event, events: Event[]}>} */
+/** `missing` is the latest event that the page lacked, if it could change the result.
+ * @type {WeakMap<View, {action?: Event, events: Event[], missing: number}>} */
 const known = new WeakMap();
 /** @type {WeakMap<Event, View|null>} */
 const viewsAt = new WeakMap();
@@ -18,11 +19,13 @@ const viewsAfter = new WeakMap();
  * @param {Ctx['store']} store @param {View} view */
 function sinceLastAction(store, view) {
   let since = known.get(view);
-  if (!since) {
+  if (!since || (since.missing && store.range(since.missing, since.missing).length)) {
     const all = store.range(store.oldest, view.seq);
     const at = all.findLastIndex(({kind}) => kind === 'command');
     const events = all.slice(at + 1).filter(({node}) => view.nodes[node]?.client);
-    known.set(view, (since = {action: all[at], events}));
+    const tail = all.length - 1 - all.findLastIndex(({seq}, i) => seq !== view.seq - (all.length - 1 - i));
+    const isWhole = at >= 0 && at >= all.length - tail;
+    known.set(view, (since = {action: all[at], events, missing: isWhole ? 0 : view.seq - tail}));
   }
   return since;
 }
