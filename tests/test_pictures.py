@@ -297,7 +297,7 @@ def test_a_preview_of_a_first_lesson_has_no_terms_or_logs() -> None:
     assert not [it for it in preview_of(lesson="one-or-many") if re.match(r"(term|index) \d", it)]
 
 
-@pytest.mark.parametrize(("lesson", "heads"), [("the-shop", [1, 1, 0, 0]), ("two-phases", [0, 0, 0, 1])])
+@pytest.mark.parametrize(("lesson", "heads"), [("the-shop", [1, 1, 0, 0]), ("two-phases", [0, 0, 1, 1])])
 def test_clients_have_the_faces_of_the_shop(lesson: str, heads: list[int]) -> None:
     svg = draw_picture(Lessons(), StillAddress(lesson), "en", "light", "svg").decode()
     skins = [svg.count(f'fill="{colour}"') for colour in SKINS]

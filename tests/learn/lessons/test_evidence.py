@@ -40,11 +40,13 @@ def test_a_scenario_that_points_beyond_the_logs_is_found() -> None:
     assert [it.names for it in missing_evidence(run)] == [["n1 at 40"]]
 
 
-@pytest.mark.parametrize("pointer", ["n3 at 9", "column 9", "c1, c2, c3"])
+@pytest.mark.parametrize("pointer", ["n3 at 9", "column 9", "c3"])
 def test_lesson_check_names_what_is_not_drawn(
     pointer: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     folder = shutil.copytree(HOME / "zab-broadcast", tmp_path / "mine")
+    steps = (folder / FILE).read_text(encoding="utf-8")
+    (folder / FILE).write_text(steps.replace("hide = []", 'hide = ["clients"]'), encoding="utf-8")
     for file in (folder / "en.toml", folder / "zh.toml"):
         file.write_text(
             file.read_text(encoding="utf-8").replace("(n1 at 1)", f"({pointer})"), encoding="utf-8"
@@ -52,4 +54,4 @@ def test_lesson_check_names_what_is_not_drawn(
     assert main(["lesson", "check", str(folder)]) == 1
     said = "".join(capsys.readouterr())
     assert "“proposal”" in said
-    assert f"points at {pointer.split(', ')[-1]}," in said
+    assert f"points at {pointer}," in said
