@@ -62,7 +62,8 @@ const areUnheard = (p, pic) => ({'nobody hears them': p.silenced.every(id => pic
 const hasWon = (p, pic, past, {band}) => ({'it has won, or is a voter of the winner': p.isReported ? band.members.includes(p.decider) : band.node === p.decider});
 /** The term, epoch or round of the latest thing that a server has stored. */
 const eraOf = (s, p) => (p.value ? s.accepted?.ballot.round : s.accepted ? (p.place <= s.log.length ? Infinity : s.accepted[p.place]?.ballot.round) : (s.currentEpoch ?? s.log.at(-1)?.term)) ?? 0;
-const isLaterWithout = (s, p) => !has(s, p) && eraOf(s, p) >= (p.isReported ? 1 : p.era + 1);
+/** A server has no state before its first event. */
+const isLaterWithout = (s, p) => Object.keys(s).length > 0 && !has(s, p) && eraOf(s, p) >= (p.isReported ? 1 : p.era + 1);
 const isBeaten = (p, pic) => ({'a server without it has stored something later': pic.count(s => isLaterWithout(s, p)) > 0});
 
 /** Which ending was certain, tests/judge/histories.py tries in copies of the run. */
