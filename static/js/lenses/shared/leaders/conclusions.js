@@ -24,6 +24,7 @@ import {
   impliesMajority,
   lackOfMajority,
   majority,
+  saysChosen,
   tellLack,
   withoutSome,
 } from './situations.js';
@@ -137,7 +138,7 @@ function answer(experiment, kind) {
   if (!request || !end || !impliesMajority(request.op, lens)) return plainAnswer(experiment);
   const {server} = end.data;
   const voters = kind.voters(scene, server);
-  const params = {...request, server, of: voters.length, need: majority(voters)};
+  const params = {...request, server, of: voters.length, need: majority(voters), isChosen: saysChosen(lens)};
   return say(committedKey(scene, server, request, voters), params, '', {outcome: 'majority'});
 }
 

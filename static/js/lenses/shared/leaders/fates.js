@@ -4,6 +4,7 @@ import {holdersOf} from '../conclusions/majorities.js';
 import {eachFate, hearsNothing, sinceRequest, waitsInVain} from '../fates.js';
 import {Scene} from '../scene.js';
 import {requestOf} from './stake.js';
+import {saysChosen} from './situations.js';
 import {hasReadStale} from './stale-reads.js';
 
 /** @import {Event as TraceEvent, Fields} from '../../../types.js' */
@@ -94,7 +95,8 @@ function fateOfWrite(log, moment, plot, id, s) {
   if (!entries.length) return undefined;
   if (isAnswered) return entries.every(it => isGone(log, moment, it)) ? 'lost' : undefined;
   if (!entries.some(it => verdictsOn(log, moment, it).includes('kept'))) return lossOf(log, moment, plot, entries);
-  return s.session || waitsInVain(moment, id) ? 'committed' : undefined;
+  if (!s.session && !waitsInVain(moment, id)) return undefined;
+  return saysChosen(moment.lens) ? 'chosen' : 'committed';
 }
 
 /** @param {Log} log @param {Moment} moment @param {Plot} plot */

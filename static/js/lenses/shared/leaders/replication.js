@@ -1,6 +1,6 @@
 /** How a leader replicates a client's write: the same course in Raft, Multi-Paxos and ZAB, each in its own words. */
 
-import {answeredKey, committedKey, impliesMajority, majority} from './situations.js';
+import {answeredKey, committedKey, impliesMajority, majority, saysChosen} from './situations.js';
 import {recognised} from '../second-try.js';
 import {answerTo, asking, cue, flying, helpersIn, isSameRequest, requestIn, slotsOf} from '../../stories/cues.js';
 
@@ -56,7 +56,7 @@ export function write(run, kind, voters) {
   const reply = run.sent.findLast(
     m => m.src === server && m.dst === client && m.fields.serial === serial && m.time <= (answer?.time ?? 0),
   );
-  const params = {server, client, op, need: majority(voters), of: voters.length};
+  const params = {server, client, op, need: majority(voters), of: voters.length, isChosen: saysChosen(run.lens)};
   const replying = {message: reply?.id, to: answer?.time, slots: commit && slots};
   const key = committedKey(run.sceneAt((reply ?? answer)?.time ?? 0), server, op, voters);
   const outcome = recognised(run, answer) ?? {key: `conclusion.${key}`, params};

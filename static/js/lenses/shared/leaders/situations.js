@@ -130,6 +130,9 @@ export const withoutObservers = ({members, lens}) =>
 /** @param {string[]} voters */
 export const majority = voters => Math.floor(voters.length / 2) + 1;
 
+/** Whether a protocol says “accepted” and “chosen” for “stored” and “committed”. @param {{service: string}} lens */
+export const saysChosen = ({service}) => service === 'multi-paxos';
+
 /** The conclusion of a write whose answer comes from this server. Raft does not commit an entry of an earlier term by counting
  * its copies (§5.4.2). @param {Scene} scene @param {string} server @param {import('../../../types.js').Fields} [request]
  * @param {string[]} [voters] */
