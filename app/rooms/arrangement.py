@@ -60,7 +60,7 @@ def _rehearse(sim: Simulation, commands: Sequence[Command], timers: Sequence[Tim
 
 
 def _landing_time(sim: Simulation, timers: Sequence[Timeout]) -> int:
-    """Return when the last message of a crashed machine arrives, before any rival timer runs out."""
+    """Return when the last message of a crashed machine has arrived, before any rival timer runs out."""
     cluster, due = sim.cluster, sim.now
     orphans = {it.seq for it in cluster.in_flight.values() if cluster.machines[it.node].status == CRASHED}
     sim.take()
@@ -70,7 +70,7 @@ def _landing_time(sim: Simulation, timers: Sequence[Timeout]) -> int:
         if event.kind == "timeout" and event.body[0] in names:
             return min(due, event.time - 1)
         if names and event.kind == "deliver" and event.body[0] in orphans:
-            due = event.time
+            due = event.time + 1  # so that a picture can rest between the arrival and the time-out
     return due
 
 

@@ -30,7 +30,8 @@ const clause = (name, params) => clauseWith(`arranged.${name}`, params);
 /** @param {string[]} names */
 const distinct = names => [...new Set(names)];
 
-/** The picture stands still for it, with the lost messages struck out, and the chosen timers full.
+/** The picture has the lost messages struck out, and the chosen timers full. It moves only to let a message land that
+ * “reaches only” some servers.
  * @param {Experiment} experiment @param {Run} run what follows it @returns {import('./types.js').Cue|undefined} */
 export function arrangedOpening(experiment, run) {
   const {began, mishaps, before, lens} = experiment;
@@ -54,7 +55,11 @@ export function arrangedOpening(experiment, run) {
   const params = {all, lostIds: lost.map(({id}) => id), earlyIds};
   const subject = distinct([...experiment.faults.map(({node}) => node), ...clients, ...before.members]);
   const shown = {subject, board: Boolean(lens.board), timers: earlyIds.length > 0};
-  return {from: began, key: 'beat.arranged', params, phase: 'fault', ...shown};
+  const isOnly = clauses.some(({phrase}) => phrase === 'arranged.only');
+  const isSpared = (/** @type {Message} */ m) =>
+    lost.some(it => it.src === m.src && it.type === m.type && it.sent === m.sent && arrives(m, it));
+  const message = isOnly ? Object.values(before.view.messages).find(isSpared)?.id : undefined;
+  return {from: began, key: 'beat.arranged', params, phase: 'fault', message, ...shown};
 }
 
 /** @param {Experiment} experiment */
