@@ -175,7 +175,7 @@ JOURNEYS = [
     ("ZAB", LAPTOP, "crash-leader", r"n\d leads epoch|c1 reconnects to n\d"),
     ("Znodes", LAPTOP, "tree-queue", "gets the lock"),
     ("NWR", PHONE, "write", r"wrote \d+"),
-    ("Multi-Paxos", LAPTOP, "write", "It is committed"),
+    ("Multi-Paxos", LAPTOP, "write", "It is chosen"),
     ("Paxos", PHONE, "propose", r"has chosen \w+ for good"),
     ("2PC", LAPTOP, "transfer", "The transfer is complete"),
     ("3PC", PHONE, "transfer", "The transfer is complete"),

@@ -47,7 +47,7 @@ def test_a_crown_is_explained_by_its_election_whatever_came_later(browser: Brows
     sampled(
         [
             ("raft", "Write a value", "It is committed"),
-            ("multi-paxos", "Write a value", "It is committed"),
+            ("multi-paxos", "Write a value", "It is chosen"),
             ("zookeeper", "Create a znode", "COMMIT"),
         ],
         1,
