@@ -313,6 +313,8 @@
  * @property {boolean} [hasLogShelves] whether a shelf shows only the end of a log, so that lining up shows more
  * @property {(scene: import('./lenses/shared/scene.js').Scene, band: import('./figure/story/types.js').Band) => string[]} [supporters]
  *   the members of a majority of whom its fact is still true
+ * @property {Record<string, string>} [stops] the types of message at which the pace *Step* may wait, each with what it means:
+ *   `votes`, `promises`, `accepted`, `stored` or `forwards`
  * @property {(message: Message, shelves: Shelves, moment: Moment) => Cargo|null} [cargo] what a message carries from shelf to shelf
  * @property {(experiment: import('./figure/story/experiment.js').Experiment, shipped: import('./figure/story/library.js').Handed<'prediction'>) => import('./lenses/shared/predictions/cluster.js').Prediction|null} [prediction] what can be asked before a story goes on
  * @property {boolean} [isUnconcluded] beside an open question, where the stage draws no conclusions

@@ -33,6 +33,7 @@ export default base => ({
   hasLogShelves: true,
   cargo,
   supporters,
+  stops: {Promise: 'promises', Accepted: 'accepted'},
   stake: slotStake,
   operations,
   limits: majorityLimits,

@@ -27,6 +27,7 @@ export default base => ({
   cargo,
   colours: COLOURS,
   supporters,
+  stops: {Promise: 'promises', Accepted: 'accepted'},
   operations,
   decides: true,
   voters: states => base.described.options?.acceptors?.length || states.length,

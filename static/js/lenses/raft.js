@@ -39,6 +39,7 @@ export default base => ({
   hasLogShelves: true,
   cargo,
   supporters,
+  stops: {RequestVoteReply: 'votes', AppendEntriesReply: 'stored'},
   stake: (moment, leads) => logStake(RAFT_LOG, moment, leads),
   operations,
   limits,

@@ -28,6 +28,7 @@ export default base => ({
   hasLogShelves: true,
   cargo,
   supporters,
+  stops: {Request: 'forwards'},
   stake: (moment, leads) => logStake(ZAB_LOG, moment, leads, ({zxid}) => ({place: zxid})),
   operations,
   limits,

@@ -13,24 +13,20 @@ import {isRoutine} from './waves.js';
 /** @import {Traffic} from './landing.js' */
 /** @import {Beat, Narration} from './types.js' */
 
-/** The replies that count towards a majority, with the keys of their sentences. @type {Record<string, string>} */
-const COUNTED = {
-  RequestVoteReply: 'wave.votes',
-  Promise: 'wave.promises',
-  Accepted: 'wave.accepted',
-  AppendEntriesReply: 'wave.stored',
-};
-/** Those that confirm a write which their senders have stored. It survives whether or not they arrive. */
-const CONFIRMATIONS = ['Accepted', 'AppendEntriesReply'];
-/** The message in which a ZAB follower passes a write on to its leader. */
-const FORWARDED = 'Request';
+/** Replies that mean this confirm a write which their senders have stored. It survives whether or not they arrive. */
+const CONFIRMATIONS = ['accepted', 'stored'];
+
+/** Returns what a message means for the result, as in the key `wave.votes`, or ''. @param {Message} m @param {Traffic} traffic */
+const meaningOf = (m, {lenses}) => lenses.of(m.service).stops?.[m.type] ?? '';
 
 /** @param {Beat[]} beats of one stage @param {Traffic} traffic @param {Message[]} answers those that clients take @returns {Beat[]} */
 export function withStops(beats, traffic, answers) {
   const standsAt = (/** @type {Beat} */ beat) => beat.parksAt ?? endOf(beat);
   const told = new Set(beats.slice(0, -1).flatMap(beat => traffic.toldIn(beat))); // the last beat does not park
   const result = Math.max(...Object.values(beats.at(-1)?.narrations ?? {}).map(({to}) => to));
-  const deciding = decidingWaves(traffic, result).filter(([m]) => !answerIn(beats) || !CONFIRMATIONS.includes(m?.type));
+  const deciding = decidingWaves(traffic, result).filter(
+    ([m]) => m && !(answerIn(beats) && CONFIRMATIONS.includes(meaningOf(m, traffic))),
+  );
   const waves = [...deciding, ...answers.map(({id}) => traffic.waveOf(id))];
   const untold = waves.filter(wave => wave.length && !wave.some(m => told.has(m)));
   const times = beats.map(standsAt);
@@ -46,7 +42,7 @@ export function withStops(beats, traffic, answers) {
       const isNeeded = times.every(at => inFlightAt(at).length < inFlightAt(time).length);
       if (!isNeeded || time <= beat.start || time >= latest) continue;
       times.push(time);
-      stops.push(stopAt(time, beat, sentenceOf(inFlightAt(time), answers)));
+      stops.push(stopAt(time, beat, sentenceOf(inFlightAt(time), answers, traffic)));
     }
     return stops.length ? {...beat, stops: stops.sort((a, b) => a.from - b.from)} : beat;
   });
@@ -60,23 +56,25 @@ function decidingWaves(traffic, result) {
     const m = traffic.messages.find(({id}) => id === endedBy(event));
     if (!m) return [];
     const lens = traffic.lenses.of(m.service);
-    if (m.type === FORWARDED) return event.why.some(([rule]) => rule === 'propose') ? [[m]] : [];
-    if (!(m.type in COUNTED) || !lens.quorum(event) || isRoutine(m, lens, traffic)) return [];
+    const meaning = meaningOf(m, traffic);
+    if (meaning === 'forwards') return event.why.some(([rule]) => rule === 'propose') ? [[m]] : [];
+    if (!meaning || !lens.quorum(event) || isRoutine(m, lens, traffic)) return [];
     const request = requestOf(m, /** @type {Ctx['store']} */ (/** @type {unknown} */ (traffic)));
     return [request ? traffic.waveOf(request.id) : [], traffic.waveOf(m.id).filter(it => lens.message(it).ok)];
   });
 }
 
-/** @param {Message[]} wave @param {Message[]} answers */
-function sentenceOf(wave, answers) {
+/** @param {Message[]} wave @param {Message[]} answers @param {Traffic} traffic */
+function sentenceOf(wave, answers, traffic) {
   const [m] = wave;
   const [senders, receivers] = [wave.map(it => it.src), wave.map(it => it.dst)].map(ids => [...new Set(ids)].sort());
   const about = {subject: [...senders, ...receivers], message: m.id};
   if (answers.some(({id}) => id === m.id))
     return {...about, key: 'beat.answer', params: {server: m.src, client: m.dst}};
-  if (m.type === FORWARDED) return {...about, key: 'wave.forwards', params: {node: m.src, leader: m.dst}};
-  return m.type in COUNTED
-    ? {...about, key: COUNTED[m.type], params: {nodes: senders, node: m.dst}}
+  const meaning = meaningOf(m, traffic);
+  if (meaning === 'forwards') return {...about, key: 'wave.forwards', params: {node: m.src, leader: m.dst}};
+  return meaning
+    ? {...about, key: `wave.${meaning}`, params: {nodes: senders, node: m.dst}}
     : {...about, key: 'wave.asks', params: {node: m.src, nodes: receivers, message: wordsOf(m)}};
 }
 
