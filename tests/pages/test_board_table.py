@@ -25,7 +25,7 @@ def test_the_reader_keeps_the_place_in_a_growing_log(open_page, served):
     expect(cell).to_contain_text("x=0")
     page.evaluate("globalThis.read = document.activeElement")
     add_writes(room, 16)
-    expect(page.locator("[data-server=n1] .cell").last).to_contain_text("x=15")
+    expect(page.locator("[data-server=n1] .shelf")).to_contain_text("x=15")
     assert page.evaluate("read === document.activeElement")
     page.keyboard.press("Alt+w")
     wait_to_hear(page, "n1, n2, n3, n4, n5 hold entries 1 to 18.")
