@@ -109,3 +109,9 @@ def test_random_histories_end_as_the_rule_says(ask, judge, service, size):
     assert errors == []
     assert counts["stories"] > 5
     assert counts["without an answer"] <= 1
+
+
+@pytest.mark.ci
+def test_a_holder_that_refuses_a_newer_entry_is_not_its_own_rival(ask, judge):
+    """n3 has x=8, and times out before the crashed leader's no-op can replace it."""
+    assert list(judge_history(History("raft", 7, seed=8), ask, judge, Counter())) == []

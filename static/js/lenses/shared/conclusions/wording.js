@@ -78,7 +78,9 @@ function ofRule({reason, ranking, free, silenced}, ending, decision) {
  * @returns {[string]|null} */
 function ofRun({truth, params, ranking}, ending, decision) {
   if (ending === 'open') return null;
-  if (decision?.has) return [truth === 'either' && params.newer.length ? 'race.kept.despite' : 'race.kept'];
+  // A rival that has the write would get its newer history only from a message in flight, which it may refuse.
+  const hasRival = truth === 'either' && params.newer.length > 0 && !params.nodes.includes(params.rival);
+  if (decision?.has) return [hasRival ? 'race.kept.despite' : 'race.kept'];
   if (decision) return [decision.beats ? 'race.beaten' : 'race.lost'];
   // After a forced new cluster there are two leaders, and the other one may have finished the write.
   const isOwn = params.isValue || params.nodes.includes(params.node);
