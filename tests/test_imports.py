@@ -180,7 +180,8 @@ def test_the_simulator_and_the_rooms_know_no_web() -> None:
 
 
 def test_the_simulator_has_no_clock_and_no_chance_of_its_own() -> None:
-    for path in files("app.sim") + files("app.check.history"):
+    watchdog = ROOT / "app/sim/endless.py"  # it ends a handler that hangs, and decides nothing in a trace
+    for path in {*files("app.sim"), *files("app.check.history")} - {watchdog}:
         for module in imported(path):
             assert not within(module, {"asyncio", "datetime", "random", "secrets", "time"}), (
                 f"{path}: {module}"
