@@ -118,7 +118,7 @@ def test_a_detour_says_that_the_lesson_still_drops_messages(open_page, served):
     sentence = caption(lead)
     expect(sentence).to_contain_text("n2 is down")
     skip_prediction(lead)
-    for words in ("in flight to n1", "sends the commit"):
+    for words in ("still reaches n1", "sends the commit"):
         expect(sentence).to_contain_text(words)
         press(lead, "story.go")
     expect(sentence).to_contain_text("Blocked")
