@@ -6,7 +6,7 @@ import {test} from 'node:test';
 import './document.js';
 import {messageOf} from '../../static/js/core/reduce.js';
 import {timingOf, tripsOf} from '../../static/js/figure/ring/flights-chosen.js';
-import {withoutCrossedArrows} from '../../static/js/figure/ring/flights-crosses.js';
+import {isOfHealedCut, withoutCrossedArrows} from '../../static/js/figure/ring/flights-crosses.js';
 import {majorityOf} from '../../static/js/figure/ring/shot-majority.js';
 import {serverOf} from '../../static/js/figure/ring/shot-servers.js';
 import multiPaxos from '../../static/js/lenses/multi-paxos.js';
@@ -177,4 +177,16 @@ test('a cross ends with its sentence, or when its message gets through, and a cr
   assert.equal(crossesIn(lost, 21), 0);
   assert.equal(crossesIn([...lost, send(3, 30), end('deliver', 4, 40)], 20), 0);
   assert.equal(crossesIn(lost, 20, {down: ['n2']}), 0);
+});
+
+test('a cross ends with the cut that has caused it, unless the sentence is about its message', () => {
+  const [cut, whole] = [[['n1', 'n2']], []].map(links => ({network: {cut: links}}));
+  const ends = (sent, now, role = 'other') => {
+    const trip = {m: {id: 1, src: 'n1', dst: 'n2'}, end: {kind: 'drop', seq: 2}, role};
+    return isOfHealedCut(trip, {viewAt: seq => (seq === 1 ? sent : now)}, now);
+  };
+  assert.deepEqual(
+    [ends(cut, whole), ends(cut, cut), ends(whole, whole), ends(cut, whole, 'told')],
+    [true, false, false, false],
+  );
 });

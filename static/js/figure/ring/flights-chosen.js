@@ -17,6 +17,7 @@ import {isOfWave, isRoutine} from '../story/waves.js';
  * @typedef {object} Trip
  * @property {Message} m
  * @property {number} leaves when it is seen to leave. One that was sent under the sentence before waits for its own beat
+ * @property {number} [startShare] how far it has come when it `leaves`, if it was parked on its way
  * @property {TraceEvent} [end] its delivery or its loss, if that is past
  * @property {'told'|'other'|'routine'} role whether the sentence on screen is about it, or whether it is a heartbeat
  * @property {boolean} isDelayed
@@ -33,7 +34,7 @@ import {isOfWave, isRoutine} from '../story/waves.js';
  * @property {boolean} parks whether it stands there for somebody who steps, and who may touch any message that matters
  * @property {number} flow virtual µs in a wall ms
  */
-/** @typedef {{member: Message, leaves: number, isTold: boolean}} Wave */
+/** @typedef {{member: Message, leaves: number, isTold: boolean, isEarlier: boolean}} Wave `isEarlier`: of the previous sentence */
 
 /** When no story is playing, the cross that marks a lost message stays visible for this much virtual time. */
 const CROSS_US = 25_000;
@@ -44,16 +45,19 @@ const FLICKER_MS = 250;
 /** A message that the story does not mention is not drawn if it has already covered this fraction of its route when it would
  * first appear. */
 const MOSTLY_OVER = 0.75;
+/** A parked message stands near this fraction of its route, whatever the time. It flies on from there. */
+const PARKED_SHARE = 0.5;
 /** Messages that were delivered or lost are searched for in at most this many past events. */
 const MOST_EVENTS = 400;
 
-/** Returns the first time that belongs to the sentence on screen. A claim's sentence begins at the time at which the one before
- * has rested, and what happened then belongs to that one.
+/** Returns the first time that belongs to the sentence on screen. If it moves on from the time at which the one before
+ * has rested, what happened then belongs to that one.
  * @param {import('../story/types.js').Narration|undefined} own the beat's sentence @param {number} start of the beat
- * @param {number} time */
-function sentenceBegan(own, start, time) {
+ * @param {number} time @param {boolean} followsRest whether the beat before has rested at `start` */
+function sentenceBegan(own, start, time, followsRest) {
   if (!own || own.from > time) return start;
-  return Math.max(start, own.from) + (own.words && own.to > own.from ? 1 : 0);
+  const began = Math.max(start, own.from);
+  return began + (own.words ? Number(own.to > own.from) : Number(followsRest && began === start && time > start));
 }
 
 /** @param {Ctx} ctx @param {Shown} shown @returns {Timing} */
@@ -65,9 +69,11 @@ export function timingOf({playhead, hands, lens, store}, {time, playing}) {
   const restsAt = sentences ? (player.restsAt ?? time) : Infinity;
   const own = sentences?.[lens.service];
   const isMidFlight = own?.message && own.to === restsAt && sentAs(store, own.message)?.arrives !== restsAt;
+  const start = player?.beat?.start ?? time;
+  const before = player?.state.beats[player.index - 1];
   return {
     state: isArranging ? 'arranging' : flow ? 'flying' : 'resting',
-    since: sentences ? sentenceBegan(own, player.beat?.start ?? time, time) : time - CROSS_US,
+    since: sentences ? sentenceBegan(own, start, time, Boolean(before && endOf(before) === start)) : time - CROSS_US,
     restsAt,
     parks: Boolean(own && !own.event && (player?.pace() === 'wait' || player?.state.isBack || isMidFlight)),
     flow,
@@ -88,10 +94,12 @@ export function tripsOf(ctx, shown, timing) {
     const isNews = !isRoutine(m, lens, store) && !isResent(m, store);
     const isDelayed = m.held || m.arrives - m.from > DELAYED_US;
     const lasts = isNews && !end && (isDelayed || m.sent < began || shown.view.nodes[m.src]?.status === 'crashed');
-    const setsOut = wave?.leaves ?? (isNews && !lasts && timing.restsAt < Infinity ? setsOutAt(ctx) : 0);
-    const isAsSent = timing.state === 'arranging' || m.at > 0 || m.sent < began || setsOut >= m.arrives;
+    const earlier = waves.find(it => it.isEarlier && isOfWave(m, it.member, lens, store));
+    const setsOut = (earlier ?? wave)?.leaves ?? (isNews && !lasts && timing.restsAt < Infinity ? setsOutAt(ctx) : 0);
+    const isAsSent = timing.state === 'arranging' || isDelayed || m.at > 0 || m.sent < began || setsOut >= m.arrives;
     /** @type {Trip} */ const trip = {
       ...{m, end, isDelayed, leaves: isAsSent ? m.from : Math.max(m.from, setsOut)},
+      ...(earlier && timing.state !== 'arranging' && fromParkingPlace(ctx, m)),
       role: isTold ? 'told' : isNews || wave ? 'other' : 'routine',
       mark: end ? '' : markOfMessage(ctx, m),
     };
@@ -101,6 +109,17 @@ export function tripsOf(ctx, shown, timing) {
   });
   const isSeen = (/** @type {Trip} */ {m, leaves, end}) => end || leaves <= shown.time || m.at > 0;
   return {trips: withoutRepeats(ctx, trips.filter(isSeen), timing), worded: narration?.message || lostIds[0] || 0};
+}
+
+/** Returns when and where a message of the previous sentence flies on, if that sentence has left it parked.
+ * @param {Ctx} ctx @param {Message} m @returns {Pick<Trip, 'leaves'|'startShare'>|undefined} */
+function fromParkingPlace(ctx, m) {
+  const {player} = ctx.playhead;
+  const before = player?.state.beats[player.index - 1]?.narrations?.[ctx.lens.service];
+  const leaves = setsOutAt(ctx);
+  const wasParked = before && !before.event && (player?.pace() === 'wait' || before.to === leaves);
+  const isOnItsWay = m.from <= leaves && leaves < m.arrives && !m.held && !m.at;
+  return wasParked && isOnItsWay ? {leaves, startShare: PARKED_SHARE} : undefined;
 }
 
 /** Whether a message would explain nothing, because its receiver is crashed or paused, and the sentence does not name it.
@@ -169,10 +188,10 @@ function wavesOf(ctx, told) {
   const {beats = [], index = 0} = player?.state ?? {};
   const waveOf = (/** @type {number} */ id, /** @type {number} */ i) => {
     const member = sentAs(store, id);
-    return member ? [{member, leaves: setsOutAt(ctx, i), isTold: id === told}] : [];
+    return member ? [{member, leaves: setsOutAt(ctx, i), isTold: id === told, isEarlier: false}] : [];
   };
-  const ofBeats = [index, index - 1].flatMap(i => waveOf(beats[i]?.narrations?.[lens.service]?.message ?? 0, i));
-  return [...ofBeats, ...waveOf(told, 0)];
+  const ofBeat = (/** @type {number} */ i) => waveOf(beats[i]?.narrations?.[lens.service]?.message ?? 0, i);
+  return [...ofBeat(index), ...ofBeat(index - 1).map(it => ({...it, isEarlier: true})), ...waveOf(told, 0)];
 }
 
 /** Returns the virtual time at which the animation last paused before the story's step `index`. That step's messages are drawn

@@ -2,6 +2,7 @@
 
 import {boxAround, sampled} from './geometry.js';
 
+/** @import {Ctx, View} from '../../types.js' */
 /** @import {Flight} from './flights-placed.js' */
 
 /** A cross keeps this distance from an arrow, if its route has room. */
@@ -37,6 +38,14 @@ export function withoutCrossedArrows(flights, worded) {
     }),
   );
   return flights.filter(it => !hidden.includes(it)).map(it => (crosses.includes(it) ? {...it, hasWake: true} : it));
+}
+
+/** Whether a message that no sentence is about was lost to a cut that has been repaired. Its cross ends with that cut.
+ * @param {import('./flights-chosen.js').Trip} trip @param {Ctx['store']} store @param {View} view */
+export function isOfHealedCut({m, end, role}, store, view) {
+  if (end?.kind !== 'drop' || role === 'told') return false;
+  const isCutIn = (/** @type {View|null} */ it) => it?.network.cut.some(([from, to]) => from === m.src && to === m.dst);
+  return !isCutIn(view) && [m.id, end.seq].some(seq => isCutIn(store.viewAt(seq)));
 }
 
 /** Returns small boxes along all arrows, which a cross should stay out of. @param {Flight[]} flights */

@@ -4,7 +4,7 @@ import {share} from '../../core/reduce.js';
 import {Moment} from '../../lenses/shared/boards/moment.js';
 import {withoutChatter} from './chatter.js';
 import {timingOf, tripsOf} from './flights-chosen.js';
-import {withoutCrossedArrows} from './flights-crosses.js';
+import {isOfHealedCut, withoutCrossedArrows} from './flights-crosses.js';
 import {atFreePlaces} from './flights-resting.js';
 import {eased, reachedAt} from './flights-way.js';
 import {speakerOf, wordsOf} from './flights-words.js';
@@ -34,6 +34,7 @@ import {unwalledCuts} from './walls.js';
  * @property {boolean} isDoomed whether it ends in a cross
  * @property {boolean} isLostAsSent whether the network has lost it as it left. It is then seen to fly up to its cross
  * @property {boolean} isOpen whether it is still in the network, so that it can be touched
+ * @property {boolean} isSlow whether it takes unusually long, although it is not held
  * @property {boolean} hasWake
  * @property {'none'|'drop'|'hold'} fate what is arranged for it, or that it is held
  * @property {boolean} isChosen whether it is selected, or under the pointer
@@ -72,7 +73,7 @@ export function airOf(ctx, shown, shot, layout, hovered = 0) {
   // The messages that the sentence describes come first, so that they have priority for showing their log entry and for
   // a free position.
   const isByHand = timing.state === 'arranging' || view.network.manual;
-  const news = trips.filter(trip => !repeatsComparison(trip, shot, ctx.lens));
+  const news = trips.filter(trip => !repeatsComparison(trip, shot, ctx.lens) && !isOfHealedCut(trip, ctx.store, view));
   const few = isByHand ? trips : withoutChatter(news, worded, shot.shelves, view);
   const ranked = few.toSorted((a, b) => Number(b.role === 'told') - Number(a.role === 'told'));
   const all = ranked.flatMap(trip => {
@@ -127,19 +128,21 @@ function cargoFinder({lens, i18n, store}, view, time, shot, {seats, sizes}) {
 }
 
 /** @param {Ctx} ctx @param {Trip} trip @param {View} view @param {Layout} layout @param {Flight['cargo']} carried */
-function flightOf({lens, store}, {m, end, role, leaves, mark}, view, layout, carried) {
+function flightOf({lens, store}, {m, end, role, leaves, startShare, isDelayed, mark}, view, layout, carried) {
   const isSeated = (/** @type {string} */ id) => id in layout.seats || id in layout.clients;
   const route = m.src !== m.dst && isSeated(m.src) && isSeated(m.dst) ? routeOf(layout, m.src, m.dst) : [];
   if (route.length < 2) return undefined;
   const isDropped = end?.kind === 'drop';
   const {groups} = ((isDropped && store.viewAt(end.seq)) || view).network;
+  const drawn = {...m, from: leaves, at: startShare ?? m.at};
   const isCut =
     end?.kind !== 'deliver' &&
     groups.some(it => it.includes(m.src) !== it.includes(m.dst)) &&
     [m.src, m.dst].every(id => groups.flat().includes(id));
   const wall = isCut ? wallOn(route, layout.walls) : undefined;
   const isDoomed = isDropped || (!end && (wall !== undefined || view.nodes[m.dst]?.status === 'crashed') && !m.held);
-  const lostAt = isDropped && end.time > m.sent ? clamp(eased(share(m, end.time)), 0.3, AT_THE_DOOR) : LOST_AT;
+  const lostAt =
+    isDropped && end.time > m.sent ? clamp(eased(share(startShare ? drawn : m, end.time)), 0.3, AT_THE_DOOR) : LOST_AT;
   const stop = wall ?? (isDropped ? lostAt : isDoomed ? AT_THE_DOOR : 1);
   const isLostAsSent =
     isDropped && end.time === m.sent && !store.range(m.id, end.seq).some(it => it.kind === 'command');
@@ -147,7 +150,8 @@ function flightOf({lens, store}, {m, end, role, leaves, mark}, view, layout, car
   const {reply, ok} = lens.message(m);
   const isRoutine = role === 'routine';
   return /** @type {Omit<Flight, 'at'|'state'|'hasWake'|'isChosen'>} */ ({
-    ...{id: m.id, m: {...m, from: leaves}, route, stop, isDoomed, isLostAsSent, cargo, isOpen: !end},
+    ...{id: m.id, m: drawn, route, stop, isDoomed, isLostAsSent, cargo, isOpen: !end},
+    isSlow: isDelayed && !m.held && !end,
     ...(cargo ? wayOfEntry(m, cargo.cell.key, route, layout) : {way: route, onRoute: [0, 1]}),
     look: cargo ? 'entry' : LOOKS[role][reply ? 'reply' : 'request'],
     tone: isRoutine ? 'node' : (carried?.cell.tone ?? (reply ? (ok ? 'good' : 'bad') : 'muted')),

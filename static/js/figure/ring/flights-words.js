@@ -35,7 +35,7 @@ export function speakerOf(flights, worded, {state}) {
  * @param {Pick<Air, 'timing'|'layout'> & {colours?: Colours, cuts?: string[][]}} air the line of a link in `cuts` would strike words out
  * @returns {Words|undefined} */
 export function wordsOf(ctx, speaker, flights, taken, {timing, layout, colours, cuts = []}) {
-  const text = speaker.m.held && speaker.cargo ? ctx.i18n.t('flight.held') : pillOf(ctx, speaker);
+  const text = textOf(ctx, speaker);
   const size = layout.sizes.roleType + (layout.geometry === 'phone' ? 0 : 2);
   const [width, height] = [widthOf(text, size) + 0.6 * size, 1.35 * size];
   // The label avoids the positions where messages will stop, so that it need not move when the animation pauses.
@@ -79,6 +79,14 @@ function atEdge(words, isFree, layout) {
   const ys = [layout.height - height / 2 - 1, height / 2 + 1];
   const box = ys.flatMap(y => xs.map(x => boxAround({x, y}, width, height))).find(isFree);
   return box && {...words, box};
+}
+
+/** @param {Ctx} ctx @param {Flight} flight */
+function textOf(ctx, flight) {
+  const delayed = ctx.i18n.t('flight.held');
+  if (flight.m.held && flight.cargo) return delayed;
+  const pill = pillOf(ctx, flight);
+  return pill && flight.isSlow ? `${pill} · ${delayed}` : pill;
 }
 
 /** @param {Ctx} ctx @param {Flight} flight */
