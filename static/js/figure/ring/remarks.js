@@ -73,14 +73,18 @@ function* placesUnder({width, height, tone}, x, seat, layout) {
     yield {x: seat.x - 1.5 * seat.r - width / 2, y: seat.y};
     return;
   }
+  /** @type {Point[]} */ const besideRole = [];
   for (const point of around({x, y: seat.card.top}, 0.6 * sizes.labelType, 14)) {
     const box = boxAround(point, width, height);
     const gapTo = (/** @type {Seat} */ it) =>
       Math.min(gapBetween(box, it.card), gapBetween(box, boxAround(it, 2 * it.r)));
     const isOwn = Object.values(seats).every(other => other === seat || gapTo(other) > 2 * gapTo(seat));
-    if (isOwn && gapTo(seat) < sizes.labelType) yield point;
+    if (!isOwn || gapTo(seat) >= sizes.labelType) continue;
+    if (Math.abs(point.y - seat.role.y) < height) besideRole.push(point);
+    else yield point;
   }
   yield* insideRing(seat, width, height, layout);
+  yield* besideRole; // there, the label and the role read as one phrase
 }
 
 /** Returns the labels for the verdicts and notes in one server's cells. Of its discarded entries, only the write at stake or
@@ -106,12 +110,13 @@ export function remarkLabels({id, shelf}, {shelves}, layout) {
   });
 }
 
-/** Returns the small labels under a server's cells, such as “term 2”. A label that does not fit there is left out.
+/** Returns the small labels under a server's cells, such as “term 2”. A label that does not fit there is left out,
+ * and so is one beside a note, with which it would read as one phrase.
  * @param {Server} server @param {Layout} layout @returns {Label[]} */
 export function footLabels({id, shelf, status}, {seats, sizes, isLined}) {
   const type = {size: sizes.labelType, tone: status === 'crashed' ? 'crashed' : 'muted', weight: REGULAR};
-  return drawnCells(shelf, seats[id], isLined).flatMap(({key, foot}) => {
-    if (!foot) return [];
+  return drawnCells(shelf, seats[id], isLined).flatMap(({key, foot}, i, cells) => {
+    if (!foot || (!isLined && (cells[i - 1]?.note || cells[i + 1]?.note))) return [];
     const {x} = seats[id].cells[key];
     const remark = lineRemark('foot', foot, type, sizes.shelfWidth);
     const y = seats[id].card.bottom + remark.height / 2;
