@@ -31,16 +31,23 @@ function hastened(beat) {
 
 /** Returns the id of the message that gets a sentence's words, or 0. Of those with the type and link that the sentence points at,
  * that is the last one delivered in `run`, or else lost, or else in flight. A heartbeat counts only if nothing else matches. A
- * sentence that points at no message gets the refusal that stands at its end.
+ * sentence that points at no message gets the refusal that stands at its end, or else a loss that no cut link explains.
  * @param {string[]} pointers @param {string[]} subject @param {Run} run @param {Run} whole */
 function messageIn(pointers, subject, run, whole) {
   const [src, dst] = pointers.find(it => it.includes('->'))?.split(/\s*->\s*/) ?? [];
   const type = pointers.find(it => whole.sent.some(m => m.type === it));
   const {view, flying} = run.sceneAt(run.end);
-  if (!type && !src) return standingRefusals(run.events, run.lens, view, subject).at(-1)?.id ?? 0;
   const sent = whole.events.filter(({kind}) => kind === 'send').map(messageOf);
-  const named = sent.filter(m => (!type || m.type === type) && (!src || (m.src === src && m.dst === dst)));
   const idsOf = (/** @type {string} */ kind) => run.events.filter(it => it.kind === kind).map(endedBy);
+  if (!type && !src) {
+    const hasCuts = view.network.cut.length > 0 || run.events.some(({kind}) => kind === 'network');
+    const lost = hasCuts ? [] : sent.filter(m => idsOf('drop').includes(m.id));
+    const own = lost.filter(
+      m => subject.includes(m.src) && view.nodes[m.dst]?.status === 'up' && !run.lens.message(m).small,
+    );
+    return (standingRefusals(run.events, run.lens, view, subject).at(-1) ?? own.at(-1))?.id ?? 0;
+  }
+  const named = sent.filter(m => (!type || m.type === type) && (!src || (m.src === src && m.dst === dst)));
   const ranked = [flying.map(({id}) => id), idsOf('drop'), idsOf('deliver')].flatMap(ids =>
     named.filter(({id}) => ids.includes(id)),
   );

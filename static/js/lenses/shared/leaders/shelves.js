@@ -194,11 +194,13 @@ export class LogShelves {
     return entry.op && isWrite(entry.op) ? this.colours.ofWrite?.(entry.op) : undefined;
   }
 
-  /** Returns the look of a committed entry. It is strong for the followed entry, and for a write that has won its position.
+  /** Returns the look of a committed entry. It is strong for a write at the followed position, or at one that an earlier
+   * sentence has followed.
    * @param {Entry} entry @param {number} position @returns {Pick<Cell, 'look'|'tone'>} */
   filling(entry, position) {
     const tone = this.toneOf(entry);
-    return {look: tone && position === this.stake?.position ? 'solid' : 'pale', tone: tone ?? 'ink'};
+    const isFollowed = position === this.stake?.position || this.told.some(({stake}) => stake?.column === position);
+    return {look: tone && isFollowed ? 'solid' : 'pale', tone: tone ?? 'ink'};
   }
 
   /** Whether a server's entry is drawn as committed. A crashed server has forgotten what is committed. Its entry counts as
