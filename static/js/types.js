@@ -349,7 +349,9 @@
  * @property {(word: string) => string} wordColour
  * @property {(stretch: import('./figure/story/run.js').Stretch, isProvoked: boolean, usual: (lens: Lens) => import('./figure/story/director.js').WholeStory) => import('./figure/story/director.js').WholeStory} [direct] cuts its own beats
  * @property {(client: string) => string} [hueOf] the colour of a client's name, where each has its own
- * @property {(root: HTMLElement) => import('./figure/tree/picture.js').Picture} [mountPicture] in place of ring and board
+ * @property {(ctx: Ctx, view: View|null) => import('./figure/stage-types.js').StageClass|undefined} [ownStage] the class that
+ *   draws this lens in place of the ring and of *Details*, if any does at this moment
+ * @property {boolean} [showsTree] whether it is the lens of ZooKeeper's tree of znodes
  * @property {() => string[]|undefined} [hiddenParts] the parts of the figure that the present step of a lesson hides
  */
 

@@ -51,8 +51,8 @@ test('the key C takes the selected machine, and counts a crash that is on its wa
 test('a click is left to the menu or to a question where it is taken', () =>
   check([
     ['node.click', 'k1', {}, 'why:unknown'],
-    ['node.click', 'k1', {'lens.mountPicture': true}, 'why:client'],
-    ['node.click', 'k1', {'lens.mountPicture': true, 'view.nodes.k1.status': 'paused'}, 'resume k1'],
+    ['node.click', 'k1', {'lens.showsTree': true}, 'why:client'],
+    ['node.click', 'k1', {'lens.showsTree': true, 'view.nodes.k1.status': 'paused'}, 'resume k1'],
     ['node.click', 'n1', {asksForNode: () => true}, 'why:unknown'],
     ['node.click', 'n1', {'connection.forbids': text => text === 'crash n1'}, 'why:unknown'],
     ['node.click', 'n1', {...VIEWER, seat: 'student'}, 'why:unknown'],

@@ -47,7 +47,7 @@ export class OrderJudge {
     const told = beats.flatMap(({narrations}) => narrations[lens.service] ?? []).filter(({from, phase}) => from >= origin.began && phase !== 'beat.phase.why');
     const events = this.events(origin.since, store.seqAt(endOf(beats.at(-1))));
     const story = told.map(({key}) => key.replace(/^\w+\./, '') || 'event').join(' ');
-    const errors = lens.mountPicture ? inTree(told, events) : [...this.ofTurns(told, events), ...ofAnswers(told, events, origin)];
+    const errors = lens.showsTree ? inTree(told, events) : [...this.ofTurns(told, events), ...ofAnswers(told, events, origin)];
     return errors.map(error => `${error} (${story})`);
   }
 

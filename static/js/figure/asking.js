@@ -57,9 +57,9 @@ export class Asking {
     if (!loaded) return announce(i18n.t('stage.connection.failed'));
     const said = this.stages()
       .filter(({stage}) => stage.root.clientWidth)
-      .map(({stage: {ctx, board, picture, remarks}, words}) => {
+      .map(({stage: {ctx, board, inWords, remarks}, words}) => {
         const {shown} = ctx.playhead;
-        if (picture) return loaded[0].presentInWords(ctx, shown, null, `${picture.drawing.inWords}. ${words}`);
+        if (!board) return loaded[0].presentInWords(ctx, shown, null, `${inWords}. ${words}`);
         return loaded[0].presentInWords(ctx, shown, board.read(shown, true), words, remarks);
       })
       .join(' ');

@@ -53,7 +53,7 @@ function pointersOn({direction, store, narrator, showing, layers}) {
 }
 
 /** Whether a protocol can be drawn with shelves, the few cells of state beside each server. @param {Lens} lens */
-export const hasShelves = lens => Boolean(lens.shelves) && !lens.mountPicture;
+export const hasShelves = lens => Boolean(lens.shelves) && !lens.showsTree;
 
 /** Whether the switch *Details* is on. Pages other than rooms have no such switch. @param {Pick<Ctx, 'layers'>} ctx */
 export const wantsDetails = ({layers}) => layers?.isQuiet === false;

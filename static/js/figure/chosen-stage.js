@@ -1,15 +1,13 @@
-/** Wraps the stage that choice.js selects, and replaces it with a stage of the other class when the selection changes. */
+/** Wraps the stage that a lens brings or that choice.js selects, and replaces it when another class of stage is needed. */
 
 import {pictureIn} from './choice.js';
-import {WITH_ROW} from './lenses.js';
 
-/** @import {Changed, Ctx, Shown, View} from '../types.js' */
-/** @import {LiveStage} from './stage-types.js' */
+/** @import {Changed, Ctx, Lens, Shown, View} from '../types.js' */
+/** @import {LiveStage, StageClass} from './stage-types.js' */
 
 /** The stage classes that a page has loaded. Without `RingStage`, the page always shows the picture `details`. If `Stage` is
  * missing, it is fetched when first needed.
  * @typedef {{RingStage?: typeof import('./ring/live.js').RingStage, Stage?: typeof import('./stage/stage.js').Stage}} Kinds */
-/** @typedef {NonNullable<Kinds[keyof Kinds]>} Kind */
 
 /** @param {Kinds} kinds */
 export async function loadDetails(kinds) {
@@ -19,7 +17,9 @@ export async function loadDetails(kinds) {
 /** Loads the code of the *Details* picture if any of these services needs it, so that the first frame need not wait.
  * @param {Kinds} kinds @param {Ctx} ctx @param {string[]} services @param {View|null} view */
 export async function loadDetailsFor(kinds, ctx, services, view) {
-  if (services.some(name => pictureIn(ctx, view, ctx.lenses.of(name)) === 'details')) await loadDetails(kinds);
+  const needsDetails = (/** @type {Lens} */ lens) =>
+    !lens.ownStage?.(ctx, view) && pictureIn(ctx, view, lens) === 'details';
+  if (services.some(name => needsDetails(ctx.lenses.of(name)))) await loadDetails(kinds);
 }
 
 export class ChosenStage {
@@ -33,18 +33,19 @@ export class ChosenStage {
     this.emptyHolder = holder.cloneNode();
     this.everyFrame = true;
     this.isFetching = false;
-    const First = /** @type {Kind} */ (this.kindFor(ctx.playhead.shown) ?? kinds.RingStage);
+    const First = /** @type {StageClass} */ (this.kindFor(ctx.playhead.shown) ?? kinds.RingStage);
     /** @type {LiveStage} */ this.stage = new First(holder, ctx);
   }
 
   /** Returns the stage class that this moment needs, or undefined while that class or the protocol's lens is loading.
-   * @param {Shown} shown */
+   * @param {Shown} shown @returns {StageClass|undefined} */
   kindFor({view}) {
     const {ctx, kinds, service} = this;
+    const Own = ctx.lens.ownStage?.(ctx, view);
+    if (Own) return Own;
     if (!kinds.RingStage) return kinds.Stage;
-    const isKnownDetails = service === WITH_ROW || Boolean(ctx.lenses.picture);
-    if (!isKnownDetails && ctx.lenses.isLoading([service])) return undefined;
-    if (!isKnownDetails && pictureIn(ctx, view) !== 'details') return kinds.RingStage;
+    if (ctx.lenses.isLoading([service])) return undefined;
+    if (pictureIn(ctx, view) !== 'details') return kinds.RingStage;
     if (!kinds.Stage) this.fetchDetails();
     return kinds.Stage;
   }
@@ -71,11 +72,11 @@ export class ChosenStage {
   }
 
   /** Replaces the stage with a new instance of `Kind`. Its element is replaced too, which drops the old event listeners. If the
-   * keyboard focus was inside, it moves to the container of the stages. @param {Kind} Kind */
+   * keyboard focus was inside, it moves to the container of the stages. @param {StageClass} Kind */
   replaceStage(Kind) {
     const [old, holder] = [this.holder, /** @type {HTMLElement} */ (this.emptyHolder.cloneNode())];
     /** @type {HTMLElement|null} */ const stages = old.closest('.stages');
-    if (old.contains(document.activeElement)) stages?.focus({preventScroll: true});
+    if ([old, this.stage.root].some(it => it.contains(document.activeElement))) stages?.focus({preventScroll: true});
     this.stage.remove();
     old.replaceWith(holder);
     this.holder = holder;

@@ -1,5 +1,5 @@
-/** The interface that pages and the room's editing gestures (room/hands) use for a stage. `RingStage` (ring/live.js) and
- * `Stage` (stage/stage.js) both implement it. Coordinates are in px from the top left corner of `root`. */
+/** The interface that pages and the room's editing gestures (room/hands) use for a stage. `RingStage` (ring/live.js),
+ * `Stage` (stage/stage.js) and a lens's `ownStage` implement it. Coordinates are in px from the top left corner of `root`. */
 
 /** @import {Changed, Ctx, Message, Shown} from '../types.js' */
 /** @import {Point} from './ring/types.js' */
@@ -20,13 +20,16 @@
  * @property {() => void} [showOther] what that button does
  * @property {(kind: string, id: any) => Point & {away?: number}} placeOf where an object's menu opens, relative to the
  *   element that contains the stages
- * @property {import('./board/reader.js').BoardReader} board its table for screen readers
+ * @property {import('./board/reader.js').BoardReader} [board] its table for screen readers
  * @property {string[]} [remarks] what its picture shows besides that table, in words
- * @property {import('./stage/pointing.js').Pointing} pointing
- * @property {import('./tree/picture.js').Picture} [picture] a lens's own picture, such as the tree of znodes. It is used in
- *   place of `surface`
- * @property {Surface|null} surface null until it has been laid out
+ * @property {string} [inWords] all that its picture shows, if it has no such table
+ * @property {import('./stage/pointing.js').Pointing} [pointing]
+ * @property {(x: number, y: number) => string} [nodeAt] the server or client at a point, or '', if it has no `pointing`
+ * @property {Surface|null} surface null until it has been laid out, and if its messages and timers cannot be touched
  */
+
+/** `holder` is empty, and its styles have the margins `--stage-top` and `--stage-bottom`.
+ * @typedef {new (holder: HTMLElement, ctx: Ctx) => LiveStage} StageClass */
 
 /**
  * The positions of the things on a stage that can be clicked or touched, and hit tests for them.

@@ -130,9 +130,9 @@ function noteTaps(stages) {
   const root = byId('stage');
   root.parentElement?.addEventListener('click', ({clientX, clientY}) => {
     for (const {stage} of root.inert ? stages.parts : []) {
-      const {left, top} = (stage.picture?.sheet ?? stage.root).getBoundingClientRect();
+      const {left, top} = stage.root.getBoundingClientRect();
       const [x, y] = [clientX - left, clientY - top];
-      const id = stage.picture ? stage.picture.find(x, y).id : stage.pointing.discAt(x, y);
+      const id = stage.nodeAt?.(x, y) ?? stage.pointing?.discAt(x, y);
       if (id) tapped.add(id);
     }
   });
@@ -171,7 +171,7 @@ export class RoomFrame {
     ctx.connection.openWhenSeen();
     byId('stage').inert = true;
     const tree = ctx.showing.picture && ctx.lenses.loadTree(ctx);
-    const details = (tree || !ctx.layers.isQuiet) && loadDetails(KINDS);
+    const details = !tree && !ctx.layers.isQuiet && loadDetails(KINDS);
     await Promise.all([ctx.lenses.load(document.body.dataset.first), tree, details, i18n.ready(), ctx.layers.styled]);
     teachWords(ctx);
     listen(ctx);

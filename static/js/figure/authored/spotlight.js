@@ -74,7 +74,8 @@ export class Spotlight {
     if (before !== String([...(this.ctx.journey.pointed ?? ['all'])])) this.ctx.playhead.changed({hover: true});
     const [src, dst] = links.length ? ends(links[0]) : ['', ''];
     if (pointed || this.linked)
-      for (const {stage} of this.ctx.stages?.parts ?? []) stage.pointing.hovered.link = src && dst ? {src, dst} : null;
+      for (const {stage} of this.ctx.stages?.parts ?? [])
+        if (stage.pointing) stage.pointing.hovered.link = src && dst ? {src, dst} : null;
     this.linked = Boolean(src);
   }
 }

@@ -27,7 +27,7 @@ export class Described {
   /** @param {import('../../types.js').Shown} shown */
   draw({seq, playing}) {
     text(this.caption, [...this.stages.querySelectorAll('.caption-words')].map(el => el.textContent).join(' '));
-    const texts = this.parts().flatMap(({stage}) => (stage.picture ? [] : stage.board.textApart()));
+    const texts = this.parts().flatMap(({stage}) => stage.board?.textApart() ?? []);
     if (texts.length !== this.boards.childElementCount || texts.some(el => el.parentNode !== this.boards))
       this.boards.replaceChildren(...texts);
     if (playing && seq === this.seq) return;

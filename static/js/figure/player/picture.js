@@ -30,13 +30,11 @@ export function drawingOf({ctx, picture}) {
   svg('style', {}, root).textContent = `${styles()}\n.stage text { font-family: var(--stage-font); }`;
   svg('rect', {width, height, fill: 'var(--paper)'}, root);
   for (const {stage} of ctx.stages.parts) {
-    const box = (stage.picture?.sheet ?? stage.root).getBoundingClientRect();
+    const box = stage.root.getBoundingClientRect();
     const g = svg('g', {transform: `translate(${box.left - left} ${box.top - top})`}, root);
     if (stage.root.closest('[data-spot]')) g.dataset.spot = '';
-    g.append(
-      copyInMotion(/** @type {Element} */ (stage.picture?.drawing.svg ?? stage.root.querySelector('.stage-svg'))),
-    );
-    if (stage instanceof Stage && !stage.picture) drawMessages(stage.messages, g);
+    g.append(copyInMotion(stage.svg));
+    if (stage instanceof Stage) drawMessages(stage.messages, g);
   }
   for (const el of picture.querySelectorAll(WORDS)) for (const line of lettering(el)) write(line, left, top, root);
   return {text: withoutForbidden(new XMLSerializer().serializeToString(root)), width, height};

@@ -90,8 +90,6 @@ export class Stage {
     /** @type {ReturnType<typeof effects>} */ this.recent = [];
     this.fading = new Fading(ctx.playhead);
     /** @type {import('../stage-types.js').Surface|null} */ this.surface = null;
-    /** What a lens draws in place of ring and board. @type {import('../tree/picture.js').Picture|undefined} */
-    this.picture = undefined;
     /** A quorum store's row, or its clients' lanes, in place of ring and board.
      * @type {import('../row/row.js').Row|import('../history/client-lanes.js').ClientLanes|undefined} */
     this.row = undefined;
@@ -114,7 +112,7 @@ export class Stage {
 
   /** @param {Shown} shown @param {Changed} changed */
   draw(shown, changed) {
-    if (!shown.view || this.drawPicture(shown, changed) || this.staysAsItIs(shown, changed)) return;
+    if (!shown.view || this.staysAsItIs(shown, changed)) return;
     this.shown = shown;
     const {box, shot: before} = this;
     this.shot = shotOf(this.ctx, shown);
@@ -148,20 +146,6 @@ export class Stage {
     if (this.isFading && !changed.time && this.ctx.playhead.directed) this.ctx.playhead.moves = true;
   }
 
-  /** @param {Shown} shown @param {Changed} changed @returns {boolean} whether the lens has a picture of its own */
-  drawPicture(shown, changed) {
-    const {mountPicture} = this.ctx.lens;
-    if (shown.view && Boolean(mountPicture) !== Boolean(this.picture)) {
-      this.picture?.remove();
-      this.picture = mountPicture?.(this.root);
-      this.cast(shown.view, []);
-      this.names = '';
-      hide(this.swap, true);
-    }
-    this.picture?.draw(shown, changed);
-    return Boolean(this.picture);
-  }
-
   /** @param {import('../../types.js').View} view @returns {string} what the row's layout depends on, if there is a row */
   readRow(view) {
     const {ClientLanes, Row} = this.ctx.lenses;
@@ -186,7 +170,7 @@ export class Stage {
   }
 
   get isCalm() {
-    return !this.picture && !this.messages.figures.length && !this.messages.gone.length && !this.recent.length;
+    return !this.messages.figures.length && !this.messages.gone.length && !this.recent.length;
   }
 
   /** Whether a crash jolts and a crown lands. */
@@ -399,12 +383,11 @@ export class Stage {
   remove() {
     this.resized?.disconnect();
     this.board.remove();
-    this.picture?.remove();
     this.row?.remove();
   }
 
   /** Where something is on the stage, for a menu opened by key. @param {string} kind @param {any} id */
   placeOf(kind, id) {
-    return (this.picture ?? this.pointing).placeOf(kind, id);
+    return this.pointing.placeOf(kind, id);
   }
 }

@@ -19,7 +19,7 @@ export class Drawing {
   /** @param {Element} root @param {Ctx} ctx */
   constructor(root, ctx) {
     this.ctx = ctx;
-    /** @type {SVGElement} */ this.svg = svg('svg', {class: 'zt-svg', role: 'group'}, root);
+    /** @type {SVGSVGElement} */ this.svg = svg('svg', {class: 'zt-svg', role: 'group'}, root);
     /** @type {{model: Model, key: string, layout: Layout}|null} */ this.last = null;
     /** Without one, the picture chooses its rows. @type {import('./scroller.js').Scroller|null} */
     this.scroller = null;
@@ -45,7 +45,7 @@ export class Drawing {
     const isAboutServers = Boolean(direction?.topics?.includes('servers'));
     const fields = direction?.fields ?? namesOf(ctx.showing?.lessonFocus ?? [], 'field');
     const notes = {server, fields, comparesAll: isAboutServers && !playing};
-    const isOnStage = Boolean(ctx.lens.mountPicture);
+    const isOnStage = Boolean(ctx.lens.showsTree);
     const hasFault = serversOf(view).some(id => view.nodes[id].status !== 'up') || view.network.groups.length > 0;
     const space = isOnStage && hasFault ? {...wanted, isBare: false} : wanted;
     const cast = (direction?.since !== undefined || ctx.layers?.isPlayed) && isOnStage ? Object.keys(view.nodes) : [];

@@ -4,8 +4,8 @@ import {isHere} from '../../core/server.js';
 import {loadStyles} from '../../core/styles.js';
 import {hueOf, usualHue} from './hues.js';
 import {invitationsOf} from './invitations.js';
+import {TreeStage} from './live.js';
 import {modelAt} from './models.js';
-import {Picture} from './picture.js';
 import {predictionIn} from './prediction.js';
 import {condensed, retold, situationsIn, storyOf, withNeutralOpening} from './story.js';
 
@@ -30,7 +30,8 @@ export function treeLens(ring, ctx) {
   return {
     ...ring,
     hueOf: hueNow,
-    mountPicture: root => new Picture(root, ctx),
+    showsTree: true,
+    ownStage: () => TreeStage,
     reference: name => (['who', 'notified', 'ghosts'].includes(name) ? 'client' : ring.reference(name)), // also one that has left
     situation: ({view}) => situationsIn(withNews(view), ring, ctx.store.isPrivate && !isHere(ctx.store.room.id)),
     direct(stretch, isProvoked, usual) {

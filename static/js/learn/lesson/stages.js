@@ -5,11 +5,12 @@ import {loadDetails} from '../../figure/chosen-stage.js';
 
 /** @import {Ctx, Step} from '../../types.js' */
 
-/** `stages_of` in app/learn/web/lesson_pages.py lets the browser fetch them early. @param {Ctx} ctx @param {Step[]} steps */
+/** A step with the tree counts as one with the ring, which stands in until the tree has come.
+ * `stages_of` in app/learn/web/lesson_pages.py lets the browser fetch them early. @param {Ctx} ctx @param {Step[]} steps */
 export async function loadStages({lenses}, steps) {
   /** @type {import('../../figure/chosen-stage.js').Kinds} */ const kinds = {};
   const areShelved = steps.flatMap(({show, picture}) =>
-    show.map(service => !picture && hasShelves(lenses.of(service))),
+    show.map(service => Boolean(picture) || hasShelves(lenses.of(service))),
   );
   const loadRing = async () => Object.assign(kinds, {RingStage: (await import('../../figure/ring/live.js')).RingStage});
   await Promise.all([areShelved.includes(true) && loadRing(), areShelved.includes(false) && loadDetails(kinds)]);

@@ -61,7 +61,7 @@ export const clickNode = {
     const may = mayTry(ctx);
     const isTaken =
       may === 'actions.why.viewer' ||
-      (node(ctx, id)?.client && !ctx.lens.mountPicture) ||
+      (node(ctx, id)?.client && !ctx.lens.showsTree) ||
       ctx.asksForNode?.() ||
       ctx.connection.forbids(clickCommand(ctx, id));
     return isTaken ? 'actions.why.unknown' : firstRefusal(may, isPaused(ctx, id) || canCrash(ctx, id));

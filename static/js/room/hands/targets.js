@@ -23,7 +23,7 @@ export class Targets {
 
   /** @param {Stage} [stage] none while time runs @param {boolean} [hasTimers] only after *Pause* or a first mark */
   draw(stage, hasTimers) {
-    const surface = !stage?.picture && stage?.surface;
+    const surface = stage?.surface;
     const targets = surface ? [...this.messagesOn(surface), ...(hasTimers ? this.timersOn(surface) : [])] : [];
     if (stage && this.root.parentNode !== stage.root) {
       this.buttons.clear(); // their menus open on the stage that they were made for

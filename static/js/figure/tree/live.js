@@ -17,33 +17,39 @@ const MIN_CUT_PX = 40;
 /** The type grows once the picture is higher than this. A tree that scrolls first gets more rows. */
 const [HEIGHT_EM, SCROLLED_HEIGHT_EM] = [23, 36];
 
-export class Picture {
-  /** @param {HTMLElement} stage the ring's element, whose place and margins it takes @param {Ctx} ctx */
-  constructor(stage, ctx) {
+export class TreeStage {
+  /** @param {HTMLElement} holder whose place and margins it takes @param {Ctx} ctx */
+  constructor(holder, ctx) {
     this.ctx = ctx;
-    this.stage = stage;
-    /** @type {HTMLElement} */ this.sheet = h('div', {class: 'zt-sheet'});
-    /** @type {HTMLElement} */ this.root = h('div', {class: 'zt'}, [this.sheet]);
-    stage.after(this.root);
-    this.drawing = new Drawing(this.sheet, ctx);
-    this.knife = svg('path', {class: 'zt-cut'}, svg('svg', {class: 'zt-knife', 'aria-hidden': 'true'}, this.sheet));
+    this.holder = holder;
+    /** @type {HTMLElement} */ this.root = h('div', {class: 'zt-sheet'});
+    /** @type {HTMLElement} */ this.frame = h('div', {class: 'zt'}, [this.root]);
+    holder.after(this.frame);
+    this.drawing = new Drawing(this.root, ctx);
+    this.svg = this.drawing.svg;
+    this.surface = null;
+    this.isCalm = false;
+    /** @type {Shown|undefined} */ this.shown = undefined;
+    this.knife = svg('path', {class: 'zt-cut'}, svg('svg', {class: 'zt-knife', 'aria-hidden': 'true'}, this.root));
     /** @type {Controls|null} */ this.controls = null;
     this.space = {width: 0, height: 0, em: 16};
     this.resized = new ResizeObserver(() => ctx.playhead.changed({size: true}));
-    this.resized.observe(this.sheet);
-    gestures(this.sheet, this);
-    this.sheet.addEventListener('click', e => this.openZnode(e));
-    this.sheet.addEventListener('keydown', e => this.key(e));
+    this.resized.observe(this.root);
+    gestures(this.root, this);
+    this.root.addEventListener('click', e => this.openZnode(e));
+    this.root.addEventListener('keydown', e => this.key(e));
   }
 
   /** @param {Shown} shown @param {Changed} changed */
   draw(shown, changed) {
     const {layers, actions, selection, direction} = this.ctx;
+    if (!shown.view) return;
+    this.shown = shown;
     const isInRoom = Boolean(layers && !layers.isPlayed && document.getElementById('invitations'));
     const isOperable = isInRoom && Boolean(actions);
     const isFree = direction?.since === undefined; // and not a lesson's step
-    set(this.root, {'data-free': isFree});
-    if (isOperable && isFree) this.controls ??= new Controls(this.root, this.sheet, this.ctx);
+    set(this.frame, {'data-free': isFree});
+    if (isOperable && isFree) this.controls ??= new Controls(this.frame, this.root, this.ctx);
     this.letScroll(isInRoom && isFree && !document.body.matches('.projector-page, .student-page:not(.exploring)'));
     if (changed.all || changed.size || changed.theme || !this.space.width) this.measure();
     const {tab, opened, copy = ''} = selection.get();
@@ -66,13 +72,22 @@ export class Picture {
       this.controls?.draw(this.drawing.last, this.drawing.isLoading);
   }
 
+  get inWords() {
+    return this.drawing.inWords;
+  }
+
+  /** @param {number} x @param {number} y */
+  nodeAt(x, y) {
+    return this.find(x, y).id;
+  }
+
   /** @param {boolean} scrolls whether the visitor folds and scrolls the tree */
   letScroll(scrolls) {
-    const {drawing, sheet, ctx} = this;
+    const {drawing, root, ctx} = this;
     if (scrolls === Boolean(drawing.scroller)) return;
     drawing.scroller?.remove();
     const redraw = () => this.draw(ctx.playhead.shown, {});
-    drawing.scroller = scrolls ? new Scroller(sheet, ctx, {redraw, open: path => this.open(path)}) : null;
+    drawing.scroller = scrolls ? new Scroller(root, ctx, {redraw, open: path => this.open(path)}) : null;
     this.measure();
   }
 
@@ -83,10 +98,10 @@ export class Picture {
   }
 
   measure() {
-    const style = getComputedStyle(this.stage);
+    const style = getComputedStyle(this.holder);
     const px = (/** @type {string} */ name) => parseFloat(style.getPropertyValue(`--stage-${name}`)) || 0;
-    Object.assign(this.root.style, {top: `${px('top')}px`, bottom: `${px('bottom')}px`});
-    const {clientWidth: width, clientHeight: height} = this.sheet;
+    Object.assign(this.frame.style, {top: `${px('top')}px`, bottom: `${px('bottom')}px`});
+    const {clientWidth: width, clientHeight: height} = this.root;
     const fitting = Math.min(width / 62, height / (this.drawing.scroller ? SCROLLED_HEIGHT_EM : HEIGHT_EM));
     this.space = {width, height, em: Math.round(Math.max(px('type') || 16, fitting))};
   }
@@ -94,14 +109,16 @@ export class Picture {
   remove() {
     this.resized.disconnect();
     this.drawing.scroller?.remove();
-    this.root.remove();
+    this.frame.remove();
   }
 
   /** Where a client or a server is, for its menu. @param {string} _kind @param {string} id */
   placeOf(_kind, id) {
     const {servers = [], clients = [], hub = {x: 0, y: 0}} = this.drawing.last?.layout ?? {};
     const {x, y} = servers.find(it => it.id === id) ?? clients.find(it => it.machine === id) ?? hub;
-    const [own, holder] = [this.sheet, this.root.closest('.stages') ?? this.root].map(el => el.getBoundingClientRect());
+    const [own, holder] = [this.root, this.frame.closest('.stages') ?? this.frame].map(el =>
+      el.getBoundingClientRect(),
+    );
     return {x: x + own.left - holder.left, y: y + own.top - holder.top, away: 2 * this.space.em};
   }
 
@@ -164,7 +181,7 @@ export class Picture {
   /** @param {Target} target */
   hover({id}) {
     const {actions, i18n} = this.ctx;
-    set(this.sheet, {title: id && actions?.enabled('node.click', id) === true ? i18n.t('actions.power') : ''});
+    set(this.root, {title: id && actions?.enabled('node.click', id) === true ? i18n.t('actions.power') : ''});
   }
 
   /** Dragging between the servers parts them. @param {Point} a @param {Point} b @param {boolean} isDone */
