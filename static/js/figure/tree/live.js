@@ -18,8 +18,9 @@ const MIN_CUT_PX = 40;
 const [HEIGHT_EM, SCROLLED_HEIGHT_EM] = [23, 36];
 
 export class TreeStage {
-  /** @param {HTMLElement} holder whose place and margins it takes @param {Ctx} ctx */
-  constructor(holder, ctx) {
+  /** @param {HTMLElement} holder whose place and margins it takes @param {Ctx} ofStage */
+  constructor(holder, ofStage) {
+    const ctx = ofStage.lenses.treeFor ?? ofStage; // the tree is alone on its page, and its controls act on the page
     this.ctx = ctx;
     this.holder = holder;
     /** @type {HTMLElement} */ this.root = h('div', {class: 'zt-sheet'});
