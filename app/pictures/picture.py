@@ -130,7 +130,7 @@ def picture(
     is written below it: `said` if that is given, and otherwise the moment's own caption."""
     from xml.etree.ElementTree import Element, tostring
 
-    margin = 4 if moment.run.get("picture") else 16  # the tree has a box of its own
+    margin = 4 if moment.run.get("picture") else 16
     bottom = round(4.8 * _letters(size)) if words else margin
     fitting = min(size.width // BOTH_PARTS_EM, (size.height - bottom) // HIGH_EM)
     drawn = drawing(moment, lang, size, margin, bottom, type_px=max(PHONE_TYPE_PX, fitting), part=part)

@@ -1,11 +1,11 @@
-/** Which znodes get a row and which are counted, and which colour a client gets. */
+/** Which znodes get a row and which are counted. */
 
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 
 import {addressForReader, isLoopback} from '../../static/js/figure/tree/address.js';
-import {usualHue, withHue} from '../../static/js/figure/tree/hues.js';
-import {Folds, listingOf, rowNumberAt, rowNumberOf} from '../../static/js/figure/tree/listing.js';
+import {Folds, listingOf, rowNumberAt, rowNumberOf, stack} from '../../static/js/figure/tree/listing.js';
+import {placesOf} from '../../static/js/figure/tree/places.js';
 import {rowsOf} from '../../static/js/figure/tree/rows.js';
 import {versionOf, znodeAt} from '../../static/js/figure/tree/znodes.js';
 
@@ -23,6 +23,7 @@ const modelOf = more => ({
   view: {nodes: {}},
   watches: [],
   recent: [],
+  trips: [],
   owners: {},
   sessions: {},
   ...more,
@@ -39,7 +40,6 @@ test('a small picture keeps the chosen, the told and the owned znodes, in the or
   assert.equal(rows(6), '0/ 1/b 2/b/y 2/b/x 1/a 2/a/z');
   assert.equal(rows(3), '0/+1 1/b+1 2/b/y');
   assert.equal(rows(3, {}, {chosen: '/a'}), '0/+1 1/a 2/a/z');
-  assert.equal(rows(3, {}, {unseated: [7]}), '0/ 1/b+2 1/a+1');
   assert.equal(
     rows(3, {
       recent: [
@@ -57,7 +57,8 @@ test('a small picture keeps the chosen, the told and the owned znodes, in the or
 test('a listing has every znode or counts it at a folded ancestor, and finds rows by path and by height', () => {
   const folds = new Folds();
   folds.set('/a', false);
-  const listing = listingOf(modelOf(WATCHED), folds, '', ({path}) => (path === '/b/x' ? ['note'] : []), 2);
+  const listing = listingOf(modelOf(WATCHED), folds, '', ({path}) => (path === '/b/x' ? ['note'] : []));
+  stack(listing, {beside: new Map(), bench: []}, {rowEm: 2, seatEm: 2.8, hasSide: true});
   assert.equal(read(listing.rows), '0/ 1/b 2/b/y 2/b/x 1/a+1 1/c absent 2/c/d absent');
   assert.deepEqual(
     listing.rows.map(({height}) => height),
@@ -83,11 +84,20 @@ test('a listing has every znode or counts it at a folded ancestor, and finds row
   assert.deepEqual([folds.isOpen({path: '/a'}), folds.changes], [true, 2]);
 });
 
-test('a client keeps its colour unless somebody who is present has it', () => {
-  const own = usualHue('c1');
-  assert.equal(new Set(['c1', 'c2', 'c3', 'c4', 'k1', 'k2', 'z1', 'z2'].map(usualHue)).size, 8);
-  assert.equal(withHue({c1: own, c8: own}, 'c1', ['c1']).c1, own);
-  assert.notEqual(withHue({c8: own}, 'c1', ['c8']).c1, own);
+test('children are listed by age, or by name', () => {
+  const folds = new Folds();
+  const paths = () => listingOf(modelOf(), folds, '', () => []).rows.map(({path}) => path).join(' ');
+  assert.equal(paths(), '/ /b /b/y /b/x /a /a/z');
+  folds.toggleOrder();
+  assert.equal(paths(), '/ /a /a/z /b /b/x /b/y');
+});
+
+test('an owner stands first beside its znode, others under it while there is room, and the rest on the bench', () => {
+  const wish = (name, owned, ...paths) => ({client: {name}, owned, paths});
+  const wishes = [wish('c1', 0, '/a'), wish('c2', 0, '/a', '/b'), wish('c3', 2, '/folded', '/a'), wish('c4', 0, '/', '/a')];
+  const {beside, bench} = placesOf(wishes, path => path !== '/folded', 2);
+  const names = clients => clients.map(({name}) => name).join(' ');
+  assert.deepEqual([beside.get('/a'), beside.get('/b'), bench].map(names), ['c3 c1', 'c2', 'c4']);
 });
 
 test('an address has brackets only for IPv6, and loopback is known in all its spellings', () => {

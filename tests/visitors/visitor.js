@@ -40,6 +40,7 @@ import {Moment} from '../../static/js/lenses/shared/boards/moment.js';
 import {Scene} from '../../static/js/lenses/shared/scene.js';
 import {thingsOf} from '../../static/js/lenses/shared/stories/things.js';
 import {Race} from '../../static/js/room/views/race.js';
+import {TreeCamera} from '../judge/films/tree-camera.js';
 import {journeyOf} from '../../static/js/room/zookeeper/journey.js';
 
 /** What the page has sent since the last frame. @type {string[]} */
@@ -224,7 +225,7 @@ async function title(ctx) {
 /** What has been told at the wrong moment since this was first asked. */
 const misplaced = ctx => [...(visitor.order ??= new OrderJudge(ctx)).wrong];
 
-const startFilming = (ctx, {options}) => Boolean((visitor.camera = new Camera(ctx, visitor.caption, options)));
+const startFilming = (ctx, {options}) => Boolean((visitor.camera = new (options.isTree ? TreeCamera : Camera)(ctx, visitor.caption, options)));
 const films = () => visitor.camera.take();
 const blindChecks = async () => (await import('../judge/films/bugs.js')).blindChecks(visitor.camera.films[0]);
 const filmLesson = async (_ctx, asked) => (await import('../judge/films/lesson.js')).filmLesson(asked);

@@ -255,7 +255,6 @@ def test_a_crowd_keeps_the_holder_its_successor_and_ones_own_client() -> None:
     for report in reports:
         drawn = {it["name"] for it in report["clients"]}
         assert {row["client"] for row in report["rows"] if row["owner"]} <= drawn
-        assert len({report["hues"][name] for name in drawn}) == len(drawn)
 
 
 def test_a_client_is_said_to_queue_before_it_gets_the_lock() -> None:

@@ -3,15 +3,18 @@
 import {readFileSync} from 'node:fs';
 import {I18n} from '../../static/js/core/i18n.js';
 import {decodeEvent} from '../../static/js/core/reduce.js';
+import {castIn} from '../../static/js/figure/tree/cast.js';
 import {clientsIn} from '../../static/js/figure/tree/clients.js';
 import {leaderIn} from '../../static/js/figure/tree/ensemble.js';
 import {joined} from '../../static/js/figure/tree/facts.js';
-import {frameOf, layOut} from '../../static/js/figure/tree/layout.js';
-import {Folds, listingOf} from '../../static/js/figure/tree/listing.js';
+import {fittedFrame, mostBeside, scrolledFrame} from '../../static/js/figure/tree/frame.js';
+import {geometryOf} from '../../static/js/figure/tree/geometry.js';
+import {Folds, listingOf, rowNumberOf, stack} from '../../static/js/figure/tree/listing.js';
 import {advance, copyOf, modelOf} from '../../static/js/figure/tree/model.js';
 import {predictionIn} from '../../static/js/figure/tree/prediction.js';
-import {layOutScrolled} from '../../static/js/figure/tree/scrolled.js';
-import {shapesOf} from '../../static/js/figure/tree/shapes.js';
+import {pictureShapes} from '../../static/js/figure/tree/picture.js';
+import {placesOf, wishesOf} from '../../static/js/figure/tree/places.js';
+import {wireShapes} from '../../static/js/figure/tree/shapes-wires.js';
 import {situationsIn} from '../../static/js/figure/tree/story.js';
 import {labelsOf, notesIn} from '../../static/js/figure/tree/words.js';
 import {znodesOf} from '../../static/js/figure/tree/znodes.js';
@@ -24,28 +27,42 @@ const SPACES = [
   {width: 390, height: 420, em: 13},
   {width: 360, height: 124, em: 13, isBare: true},
 ];
-const texts = JSON.parse(readFileSync(new URL('../../static/i18n/en/later/tree.json', import.meta.url), 'utf8'));
+const read = name => JSON.parse(readFileSync(new URL(`../../static/i18n/en/${name}.json`, import.meta.url), 'utf8'));
+const texts = {...read('stage'), ...read('later/tree')};
 const i18n = new I18n('en', {load: async () => texts});
 await i18n.ready();
 
+const sceneOf = (model, choice = {}) => ({model, i18n, time: model.view.time, cast: castIn(model), notesOf: notesIn(model, i18n, choice), ...choice});
+
+/** What holds for every frame. */
+function checksOf(model, {shot, layout}) {
+  const {rows, faces, eyes, right, width, height} = layout;
+  const shapes = [pictureShapes(shot, layout), wireShapes(layout, model.view.messages, model.view.time)];
+  return {
+    'rows are in their area': rows.every(({x, width}) => x + width <= right),
+    'clients are in the picture': faces.every(({x, y, r}) => y >= 0.6 * r && y + 0.6 * r <= height && x + r <= width),
+    'clients are apart': faces.every(a => faces.every(b => a === b || Math.hypot(a.x - b.x, a.y - b.y) >= a.r + b.r)),
+    'a watched znode has an eye': rows.every(({path, state}) => state || !model.watches.some(it => it.path === path) || eyes.some(it => it.path === path)),
+    'all has a value': !/NaN|undefined|tree\.\w/.test(JSON.stringify(shapes)),
+  };
+}
+
+const failed = (checks, where) => Object.keys(checks).flatMap(name => (checks[name] ? [] : `${where}: not that ${name}`));
+
 /** What is wrong with the picture of a model. */
 function flawsOf(model, space, server) {
-  const layout = layOut(model, space, {server, notesOf: notesIn(model, i18n, {server})});
-  const {rows, clients, em, right, height} = layout;
-  const areApart = (all, gap) => all.every(a => all.every(b => a === b || Math.abs(a.y - b.y) >= gap * em));
-  const isAt = (all, path) => all.some(it => it.path === path);
+  const frame = fittedFrame(sceneOf(model, {server}), space);
+  const {rows, faces, body} = frame.layout;
+  const isDrawn = (name, some) => some.some(it => it.name === name);
   const checks = {
-    'rows are in the box': rows.every(({x, y, width}) => x + width <= right && y + 0.85 * em <= height),
-    'clients are in the picture': clients.every(({y}) => y >= em && y + em <= height),
-    'nothing overlaps': areApart(rows, 1.7) && areApart(clients, 2.6),
-    'a watched znode has an eye':
-      server || rows.every(({path, state}) => state || !isAt(model.watches, path) || isAt([...layout.eyes, ...layout.crowds], path)),
-    'a client that a sentence names is drawn': clientsIn(model).every(({name}) =>
-      (clients.some(it => it.name === name) ? layout : layOut(model, space, {named: [name]})).clients.some(it => it.name === name),
+    ...checksOf(model, frame),
+    ...(server && {'a watched znode has an eye': true}),
+    'the last row is whole': rows.at(-1).y + body / 2 <= space.height,
+    'a client that a sentence names is drawn': clientsIn(model).every(
+      ({name}) => isDrawn(name, faces) || isDrawn(name, fittedFrame(sceneOf(model, {named: [name]}), space).layout.faces),
     ),
-    'all has a value': !/NaN|undefined|null|tree\.\w/.test(JSON.stringify(shapesOf({model, layout, time: model.view.time, i18n}))),
   };
-  return Object.keys(checks).flatMap(name => (checks[name] ? [] : `${space.width}: not that ${name}`));
+  return failed(checks, space.width);
 }
 
 const folds = new Folds();
@@ -53,23 +70,28 @@ folds.set('/zookeeper', true);
 
 /** What is wrong with the tree that a visitor scrolls, at its top and at its end. */
 function scrolledFlawsOf(model, space) {
-  const frame = frameOf({...space, scrolls: true});
-  const listing = listingOf(model, folds, '', notesIn(model, i18n, {}));
-  const znodes = [...znodesOf(model.tree).values()];
+  const scene = sceneOf(model);
+  const geometry = geometryOf({...space, scrolls: true}, scene.cast);
+  const listing = listingOf(model, folds, '', scene.notesOf);
+  const frameAt = (topOf, pinned) => {
+    const places = placesOf(wishesOf(model, {pinned}), path => listing.numbers.has(path), mostBeside(geometry));
+    stack(listing, places, geometry);
+    return scrolledFrame(scene, geometry, {listing, places, scrollTop: topOf(places) * geometry.em});
+  };
+  const isReached = name => {
+    const homeIn = ({beside}) => [...beside].find(([, clients]) => clients.some(it => it.name === name))?.[0] ?? '/';
+    return frameAt(places => listing.rows[rowNumberOf(listing, homeIn(places))].top, name).layout.faces.some(it => it.name === name);
+  };
   const folded = listing.rows.filter(({isOpen}) => isOpen === false);
-  return [0, Math.max(0, listing.height * frame.em - frame.bottom + frame.top)].flatMap(scrollTop => {
-    const laidOut = choice => layOutScrolled(model, frame, {listing, scrollTop}, choice);
-    const layout = laidOut({});
-    const {clients, moreClients, ends, eyes, em, height} = layout;
+  const isListed = path => listing.numbers.has(path) || folded.some(it => path.startsWith(`${it.path}/`));
+  return [() => 0, () => Math.max(0, listing.height - (geometry.bottom - geometry.top) / geometry.em)].flatMap(topOf => {
+    const frame = frameAt(topOf);
     const checks = {
-      'every znode has a row': znodes.every(({path}) => listing.numbers.has(path) || folded.some(it => path.startsWith(`${it.path}/`))),
-      'every client can be reached': moreClients.every(pinned => laidOut({pinned}).clients.some(it => it.name === pinned)),
-      'clients are apart': clients.every(a => clients.every(b => a === b || Math.abs(a.y - b.y) >= 2.6 * em)),
-      'owners have lines': clients.every(({session}) => !session || !znodes.some(it => it.owner === session) || ends.some(it => it.owner === session)),
-      'lines end in the picture': [...ends, ...eyes].every(({y}) => y >= 0 && y <= height),
-      'all has a value': !/NaN|undefined|null|tree\.\w/.test(JSON.stringify(shapesOf({model, layout, time: model.view.time, i18n}))),
+      ...checksOf(model, frame),
+      'every znode has a row': [...znodesOf(model.tree).keys()].every(isListed),
+      'every client can be reached': frame.layout.moreClients.every(isReached),
     };
-    return Object.keys(checks).flatMap(name => (checks[name] ? [] : `${space.width}, scrolled: not that ${name}`));
+    return failed(checks, `${space.width}, scrolled`);
   });
 }
 
@@ -87,11 +109,12 @@ const reports = stretches.map(({events}) => {
     all.push(...found);
     return found.map(nameOf);
   });
-  const {rows, clients} = layOut(model, SPACES[0]);
+  const {rows, faces, moreClients} = fittedFrame(sceneOf(model), SPACES[0]).layout;
+  const clients = clientsIn(model).filter(({name}) => moreClients.includes(name) || faces.some(it => it.name === name));
   const asReal = Object.entries(model.owners).map(([session, {name}]) => [session, {name, isReal: true}]);
   return {
     ifReal: clientsIn({...model, owners: Object.fromEntries(asReal)}).filter(it => it.session),
-    ...{facts, prediction, rows, clients, watches: model.watches, hues: model.hues, sentences: joined(all).map(nameOf)},
+    ...{facts, prediction, rows, clients, watches: model.watches, sentences: joined(all).map(nameOf)},
     caption: leaderIn(model.view) && situationsIn(model)[0].key,
     beliefs: Object.fromEntries(clients.map(it => [it.name, labelsOf(model, it, model.view.time, i18n, false)[0]])),
     copies: Object.fromEntries(serversOf(model.view).map(id => [id, [...znodesOf(copyOf(model, id)).values()]])),

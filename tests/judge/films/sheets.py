@@ -51,8 +51,8 @@ def _sheet(frames: tuple[tuple[str, str], ...], picture: Size, device: str, line
         for i, (markup, words) in enumerate(frames)
     )
     size = Size(columns * width, -(-len(frames) // columns) * height)
-    svg = f'<svg class="ring-picture" width="{size.width}" height="{size.height}">{cells}</svg>'
-    return png(standalone(svg, "light", size, STATIC / "css/ring.css"), min(1, MAX_WIDTH_PX / size.width))
+    svg = f'<svg class="ring-picture zt-svg" width="{size.width}" height="{size.height}">{cells}</svg>'
+    return png(standalone(svg, "light", size, STATIC / "css/tree.css"), min(1, MAX_WIDTH_PX / size.width))
 
 
 def _text(words: str, picture: Size, type_px: int) -> str:

@@ -131,7 +131,7 @@ export class Pointing {
     else if (t.kind === 'link') dialogs.link(t.id, this.outside({x, y}));
     else if (!surface?.servers[t.id]) dialogs.client(t.id, this.placeOf('node', t.id));
     else if (row) dialogs.node(t.id, this.outside({x, y, away: 16}), Number(row.column) || undefined);
-    else dialogs.node(t.id, this.placeOf('node', t.id), Number(board.held) || undefined);
+    else dialogs.node(t.id, this.placeOf('node', t.id), Number(board?.held) || undefined);
   }
 
   /** A place on this stage, in the coordinates of what holds the stages. @param {Point & {away?: number}} spot */

@@ -2,13 +2,13 @@
 
 import {button, h, hide, set, text} from '../../core/dom.js';
 import {doubleTapIn} from '../../core/double-tap.js';
-import {textWidth} from '../../core/widths.js';
+import {stageWidth} from '../../core/widths.js';
 import {SERVICE} from '../zookeeper-values.js';
 import {GROUP, LOCK, SETTING, hasHerd, holderIn} from './invitations.js';
 import {place} from './overflow.js';
 
 /** @import {Ctx} from '../../types.js' */
-/** @import {Layout} from './layout.js' */
+/** @import {Layout} from './types.js' */
 /** @import {Model} from './model.js' */
 
 /** Each stands in the znode `path`, or at the client that has the `claim`, in the `slot` that is counted from it.
@@ -56,7 +56,7 @@ export class Buttons {
     const isPossible = (/** @type {string} */ name) => actions.enabled(idOf(name)) === true;
     for (const it of this.all) {
       const [words, whole] = [`tree.action.${it.name}`, `invitation.tree-${it.name}`].map(key => i18n.t(key));
-      it.width = isPossible(it.name) ? textWidth(words, em) + (it.name === 'herd' ? 2.9 : 1) * em : 0;
+      it.width = isPossible(it.name) ? stageWidth(words, em) + (it.name === 'herd' ? 2.9 : 1) * em : 0;
       text(it.el, words);
       set(it.el, {'data-action': idOf(it.name), 'aria-label': whole, title: whole});
     }
@@ -67,18 +67,20 @@ export class Buttons {
     return Object.fromEntries(this.all.flatMap(({path, width}) => (path && width ? [[path, width]] : [])));
   }
 
-  /** A small picture has no buttons for a crash, which a touch on the client does too. @param {Model} model @param {Layout} layout */
-  draw(model, {rows, clients, top, bottom, em, hasCrashButtons}) {
+  /** A narrow picture has no buttons for a crash, which a touch on the client does too. @param {Model} model @param {Layout} layout */
+  draw(model, {rows, faces, top, bottom, right, em, isNarrow}) {
     for (const [i, {name, path, claim, slot, width, el}] of this.all.entries()) {
       const row = rows.find(it => it.path === path && it.y > top + 0.7 * em && it.y < bottom - 0.7 * em);
-      const holder = claim && width && (hasCrashButtons || name === 'release') ? holderIn(model, claim) : undefined;
-      const client = clients.find(it => it.machine === holder);
-      const isHidden = !width || !(row || client);
+      const holder = claim && width && (!isNarrow || name === 'release') ? holderIn(model, claim) : undefined;
+      const client = faces.find(it => it.machine === holder && it.home);
+      const taken = slot ? this.all[i - 1].width + GAP_PX : 0;
+      const left = client ? client.words.right + 0.6 * em + taken : 0;
+      const isHidden = !width || !(row || client) || (left + width > right && name !== 'release');
       if (isHidden && el === document.activeElement) el.closest('.zt-sheet')?.querySelector('div')?.focus();
       hide(el, isHidden);
-      const taken = slot ? this.all[i - 1].width + GAP_PX : 0;
-      if (row) place(el, {left: row.x + row.width - width, top: row.y, width});
-      if (client) place(el, {left: client.x - 1.7 * em - taken - width, top: client.y, width});
+      if (row) place(el, {left: row.x + row.width - width - GAP_PX, top: row.y, width});
+      if (client && (isNarrow || left + width > right)) place(el, {left: right - width, top: client.y - em, width});
+      else if (client) place(el, {left, top: client.y, width});
       if (name === 'herd') set(el, {'aria-pressed': hasHerd(model)});
     }
   }

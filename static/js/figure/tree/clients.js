@@ -23,14 +23,34 @@ import {numberOf, znodesOf} from './znodes.js';
  * @property {{parent: string, number: number}} [place] of a real client in a queue, from 1
  */
 
+/** @type {WeakMap<Model, Client[]>} */
+const known = new WeakMap();
+
 /** A restarted client's earlier session is left out, unless it still owns a znode.
  * @param {Model} model @returns {Client[]} */
 export function clientsIn(model) {
+  const clients = known.get(model) ?? findClients(model);
+  known.set(model, clients);
+  return clients;
+}
+
+/** @param {Model} model @returns {Client[]} */
+function findClients(model) {
   const {view, side, sessions, recent} = model;
+  const links = servingIn(view).map(id => ({
+    id,
+    asked: new Set(Object.values(stateOf(view, id).clients).map(it => it.asked)),
+  }));
   const open = Object.keys(sessions)
     .map(Number)
     .filter(session => !model.unheard.includes(session))
-    .map(session => withSession(model, session))
+    .map(session =>
+      withSession(
+        model,
+        session,
+        links.flatMap(({id, asked}) => (asked.has(session) ? id : [])),
+      ),
+    )
     .filter(
       ({belief, session}) => belief !== 'former' || [...znodesOf(model.tree).values()].some(it => it.owner === session),
     );
@@ -56,15 +76,13 @@ export const dormantWatches = model =>
 /** @param {import('./facts.js').Fact} fact */
 const isEnd = ({kind}) => /^(expired|closed|learns)/.test(kind);
 
-/** @param {Model} model @param {number} session @returns {Client} */
-function withSession(model, session) {
+/** @param {Model} model @param {number} session @param {string[]} linked the servers that have a link to it
+ * @returns {Client} */
+function withSession(model, session, linked) {
   const {view, owners} = model;
   const name = nameOfSession(model, session);
   const machine = owners[session]?.isReal ? copiedMachineOf(model, name) : name;
   const state = clientIn(model, machine);
-  const hasLink = (/** @type {string} */ id) =>
-    Object.values(stateOf(view, id).clients).some(it => it.asked === session);
-  const linked = servingIn(view).filter(hasLink);
   if (!view.nodes[machine]) {
     return {
       name,

@@ -61,16 +61,17 @@ export class Controls {
     this.shell = button('chip', () => this.openShell(), [], {'data-opens': 'shell'});
     this.tools = button('chip', () => this.openTools(), [], {'data-opens': 'znodes'});
     this.create = button('chip zt-create', () => this.openNewZnode());
+    this.order = button('chip zt-order', () => this.toggleOrder());
     const panels = h('div', {class: 'zt-panels'}, [this.create, this.shell, this.tools]);
     sheet.append(this.buttons.el, this.servers);
-    root.append(h('div', {class: 'zt-bar'}, [this.search.el, this.address.el, panels]));
+    root.append(h('div', {class: 'zt-bar'}, [this.search.el, this.order, panels, this.address.el]));
   }
 
-  /** @param {{model: Model, layout: import('./layout.js').Layout}} drawn @param {boolean} isLoading */
+  /** @param {{model: Model, layout: import('./types.js').Layout}} drawn @param {boolean} isLoading */
   draw({model, layout}, isLoading) {
     const {i18n, selection} = this.ctx;
     const {t} = i18n;
-    const ids = layout.servers.map(({id}) => id);
+    const ids = Object.keys(layout.seats);
     if (model.tree !== this.model?.tree) hide(this.agreed, !lastWrite(model) || Boolean(document.body.dataset.seat));
     if (model.isCopy && !this.model?.isCopy) this.warnOfCopiedClients(model);
     this.model = model;
@@ -80,6 +81,7 @@ export class Controls {
       'data-loading': t('tree.loading'),
     });
     this.root.style.setProperty('--zt-left', `${layout.left}px`);
+    this.root.style.setProperty('--zt-type', `${layout.type}px`);
     this.root.style.setProperty('--zt-em', `${layout.em}px`);
     replace(this.copy, `${ids} ${i18n.lang()}`, () => [
       h('option', {value: ''}, [t('tree.copy.all', {count: ids.length})]),
@@ -89,6 +91,8 @@ export class Controls {
     if (this.copy.value !== copy) this.copy.value = copy;
     set(this.copy, {'aria-label': t('tree.copy')});
     text(this.agreed, t('tree.agreed'));
+    text(this.order, t('tree.order'));
+    set(this.order, {title: t('tree.order.text'), 'aria-pressed': browsingOf(this.ctx).folds.isByName});
     text(this.create, t('tree.create'));
     text(this.shell, t('stage.tab.shell'));
     text(this.tools, t('tree.tools'));
@@ -114,6 +118,11 @@ export class Controls {
       setTimeout(resolve, PANEL_LOADS_MS);
     });
     typeName(release());
+  }
+
+  toggleOrder() {
+    browsingOf(this.ctx).folds.toggleOrder();
+    this.ctx.playhead.changed({selection: true});
   }
 
   openTools() {

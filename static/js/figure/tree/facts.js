@@ -20,7 +20,7 @@ import {beginningOf, numberOf, pathsOf, queueAt, versionAt, znodesOf} from './zn
  * @property {string[]} paths the znodes that it is about
  * @property {boolean} [isCause] whether it begins something new, so that earlier facts leave the picture
  * @property {import('./znodes.js').Version} [write] the tree that it has made
- * @property {{id: number, event: number, arrives: number, path: string, kind: string}} [notice] a notification, with its watch
+ * @property {{id: number, server: string, event: number, arrives: number, path: string, kind: string}} [notice] a notification, with its watch
  */
 
 const BAD_VERSION = -103;
@@ -111,7 +111,7 @@ export function factsOfNotification(model, sent, name) {
   const isHerd = event === CHILDREN_CHANGED && recipesIn(clientIn(model, dst)).some(it => it.name === 'lock-demo');
   const deleted = model.recent.findLast(it => it.isCause)?.paths.includes(path) ? 'deleted' : 'gone'; // which names the znode
   const kind = lasting ? 'stays' : isHerd ? 'herd' : ['', 'created', deleted, 'data', 'children'][event];
-  const notice = {id: sent.seq, event, arrives, path: watch.path, kind: watch.kind};
+  const notice = {id: sent.seq, server: sent.node, event, arrives, path: watch.path, kind: watch.kind};
   return fact(model, `notified.${kind}`, name, {path: shortPath(path)}, {paths: [watch.path], notice});
 }
 

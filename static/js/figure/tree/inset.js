@@ -3,7 +3,6 @@
 
 import {h, replace} from '../../core/dom.js';
 import {Drawing} from './drawing.js';
-import {hueOf} from './hues.js';
 import {prepare} from './lens.js';
 import {nameOfSession} from './model.js';
 import {modelAt} from './models.js';
@@ -32,11 +31,7 @@ function drawList(list, ctx, {view, playing}) {
         const words = [shownData(row) && dataText(row.data), owner, ...notesOf(row)]
           .filter(Boolean)
           .join(ctx.i18n.comma);
-        return [
-          i ? ' · ' : '',
-          h('b', {class: owner && `hue-${hueOf(model, owner)}`}, [shortPath(row.path)]),
-          ` ${words}`,
-        ];
+        return [i ? ' · ' : '', h('b', {}, [shortPath(row.path)]), ` ${words}`];
       });
   });
 }

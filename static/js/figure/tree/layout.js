@@ -1,236 +1,146 @@
-/** Where everything stands: the servers and the tree in one box, and the clients outside it. Lengths are in px. */
+/** Computes where a shot's znodes, clients, eyes, servers and messages stand. */
 
 import {natural} from '../../core/i18n.js';
-import {fitText, textWidth} from '../../core/widths.js';
-import {nameOf, parentOf, serversOf} from '../zookeeper-values.js';
-import {dormantWatches} from './clients.js';
-import {NOTE_EM, OWNED_ROW_EM, ROW_EM, listedRowEm} from './listing.js';
-import {nameOfSession} from './model.js';
-import {rowsOf, shownWatches} from './rows.js';
-import {columnOf, placeClients, rankedClients} from './seats.js';
-import {dataText, elided, shortName} from './spelling.js';
+import {fitText} from '../../core/widths.js';
+import {boxAround} from '../ring/geometry.js';
+import {REGULAR, SEMIBOLD, shortened, widthOf} from '../ring/text.js';
+import {nameOf, parentOf} from '../zookeeper-values.js';
+import {indentOf} from './geometry.js';
+import {benchOf, placeOnBench, placeBeside} from './layout-clients.js';
+import {placeServers} from './layout-servers.js';
+import {placeWires} from './layout-wires.js';
+import {rowNumberOf} from './listing.js';
+import {dataText, shortName} from './spelling.js';
 import {isServersOwn, shownData} from './znodes.js';
 
-/** @import {Client} from './clients.js' */
-/** @import {Model} from './model.js' */
-/** @import {Row} from './rows.js' */
-/** @typedef {{x: number, y: number}} Point */
-/** `em` is the size of the type. Beside a ring, the picture `isBare`: it has no servers.
- * @typedef {{width: number, height: number, em: number, isBare?: boolean, scrolls?: boolean}} Space */
-/** `cast` has clients that are shown even while idle. The one `pinned` by the visitor and those `named` by the sentence are seated first.
- * `notesOf` gives the words under a znode.
- * `omitsFormer` leaves out the earlier sessions of restarted clients, in a step that is not about sessions.
- * @typedef {{chosen?: string, server?: string, cast?: string[], named?: string[], pinned?: string, omitsFormer?: boolean, notesOf?: (row: Row) => string[]}} Choice */
-/** Its `width` includes that of its `button`. One with `hiddenAt` is only the end of the lines to a znode that is folded or
- * scrolled away at that height.
- * @typedef {Row & Point & {width: number, name: string, text: string, notes: string[], client: string, button?: number, hiddenAt?: number}} PlacedRow */
-/** One that `isFolded` owns only znodes that are not drawn. @typedef {Client & Point & {isFolded: boolean, hue: string}} PlacedClient */
-/** A watch, or one that has just fired. @typedef {Point & {kind: string, path: string, client: PlacedClient,
- *   isDormant?: boolean, isHidden?: boolean, fired?: import('./facts.js').Fact}} Eye */
-/** @typedef {ReturnType<typeof arranged>} Layout */
+/** @import {Geometry} from './geometry.js' */
+/** @import {ListedRow, Listing} from './listing.js' */
+/** @import {Layout, PlacedEye, PlacedFace, PlacedRow, Shot, ShotRow} from './types.js' */
+/** @typedef {{listing: Listing, scrollTop: number, buttons?: Record<string, number>}} Viewport */
 
-const MAX_ROWS = 13,
-  MAX_EYES_IN_ROW = 7;
-/** The part of a znode that folds it. */
-export const FOLD_EM = 1.2;
-export const PADLOCK_EM = 1;
+/** In sizes of a row's type: the space around its words, the sign that folds it, and its padlock. */
+export const [PADDING_EM, FOLD_EM, PADLOCK_EM] = [0.62, 0.9, 1];
+/** The width of an eye, in sizes of a client's words. */
+export const EYE_EM = 1.5;
+const MOST_NAMED_WATCHERS = 3;
+const SOME_NUMBER = '0000000000';
 
-/** The box, the columns, and the room for rows. A stacked picture has its servers on top, and a narrow one also its labels
- * under its clients. @param {Space} space */
-export function frameOf({width, height, em, isBare, scrolls}) {
-  const isNarrow = width < (isBare ? 33 : scrolls ? 35 : 44) * em;
-  const isStacked = !isBare && width < (scrolls ? 48 : 44) * em;
-  const hasCrashButtons = width >= 40 * em;
-  const whole = Math.min(width - (isNarrow || isBare ? 0.6 : isStacked ? 1.2 : 2.4) * em, scrolls ? width : 62 * em);
-  const left = (width - whole) / 2;
-  const labelWidth = (isNarrow ? 7 : 8.6) * em;
-  const clientX = left + whole - (isNarrow ? labelWidth / 2 : labelWidth + 1.8 * em);
-  const right = clientX - (isNarrow ? labelWidth / 2 : Math.max(3 * em, Math.min(12.5 * em, whole - 45 * em)));
-  const treeX = left + (isStacked || isBare ? 0.6 : 12) * em;
-  const margin = (scrolls ? 0.8 : 0.5) * em;
-  const top = isStacked ? (scrolls ? 4.9 : 3.9) * em : margin;
-  const pitch = (isNarrow ? (scrolls || height < 20 * em ? 3.9 : 4.5) : scrolls ? OWNED_ROW_EM : 3) * em;
+/** A sequential znode that is only asked for has no number yet. @param {ShotRow} row */
+function wholeName({path, above, state}) {
+  if (path === '/') return '/';
+  const name = nameOf(path);
+  const isUnnumbered = state === 'coming' && name.endsWith('?');
+  const short = isUnnumbered
+    ? `${shortName(name.slice(0, -1) + SOME_NUMBER).slice(0, -SOME_NUMBER.length)}?`
+    : shortName(name);
+  return `${above === parentOf(path) ? '' : '…/'}${short}`;
+}
+
+/** What stands in a znode. Recipes write their client's name, which its line says already.
+ * @param {ShotRow} row @param {number} type @param {number} room */
+function wordsOf(row, type, room) {
+  const {path, folded, isOpen, client} = row;
+  const signs = 2 * PADDING_EM + (isOpen === undefined ? 0 : FOLD_EM) + (row.protected ? PADLOCK_EM : 0);
+  const padding = signs * type + (folded ? widthOf(` +${folded}`, type, REGULAR) : 0);
+  const whole = wholeName(row);
+  const fits = widthOf(whole, type) <= room - padding;
+  const name = shortened(fits ? whole : whole.replace(/0{3,}(?=\d{2,7}$)/, '…'), room - padding, type, SEMIBOLD);
+  const data = shownData(row) && !isServersOwn(path) ? dataText(shownData(row)) : '';
+  const rest = room - padding - widthOf(`${name} `, type);
+  const text = data && data !== `“${client}”` && rest > 2.5 * type ? shortened(data, rest, type, REGULAR) : '';
+  return {name, text, width: padding + widthOf(name, type) + (text ? widthOf(` ${text}`, type, REGULAR) : 0)};
+}
+
+/** The height of a row's znode, and of the first client beside it. @param {Geometry} geometry @param {number} scrollTop @param {ListedRow} row */
+export const middleOf = ({top, em}, scrollTop, row) => top - scrollTop + (row.top + row.firstEm / 2) * em;
+
+/** @param {Shot} shot @param {ShotRow} row @param {Geometry} geometry @param {Viewport} viewport @returns {PlacedRow} */
+function placeRow({faces, eyes}, row, geometry, {listing, scrollTop, buttons = {}}) {
+  const {em, type, words, face, faceX, right, indent, body} = geometry;
+  const [x, button] = [indentOf(geometry, row.depth), buttons[row.path] ?? 0];
+  const hasClient = row.owner || faces.some(({home}) => home === row.path);
+  const forEyes = row.owner ? 0.9 * em : eyes.some(({path}) => path === row.path) ? (EYE_EM + 0.8) * words : 0.4 * em;
+  const end = row.depth ? (hasClient ? faceX - 1.2 * face : right) - forEyes : x + 5 * type;
+  const fitted = wordsOf(row, type, Math.max(3 * type, end - x - button));
+  const above = middleOf(geometry, scrollTop, listing.rows[rowNumberOf(listing, row.above || '/')]);
   return {
-    width,
-    height,
-    em,
-    isNarrow,
-    isStacked,
-    hasCrashButtons,
-    isBare,
-    scrolls,
-    left,
-    right,
-    treeX,
-    clientX,
-    /** Left of this, the box is free of the clients' buttons. */
-    freeX: scrolls && !isBare ? Math.min(right - em, clientX - (hasCrashButtons ? 11.5 : 7) * em) : right - em,
-    labelWidth,
-    top,
-    bottom: height - margin,
-    pitch,
-    rowEm: scrolls ? listedRowEm(em) : ROW_EM,
+    ...{...row, ...fitted, x, button, width: fitted.width + button},
+    y: middleOf(geometry, scrollTop, row),
+    parent: {x: indentOf(geometry, row.depth - 1) + 0.45 * indent, y: Math.max(above + body / 2, 0)},
+    notes: row.notes.map(note => fitText(note, 0.85 * em, right - x - 1.4 * em)),
   };
 }
 
-/** @typedef {ReturnType<typeof frameOf>} Frame */
-
-/** @param {Frame} frame @param {number} depth */
-export const indentOf = ({treeX, em, isNarrow}, depth) => treeX + Math.min(depth, 6) * (isNarrow ? 1.2 : 1.9) * em;
-
-/** A picture that chooses its rows. A znode is drawn only together with its owner. @param {Model} model @param {Space} space @param {Choice} [choice] */
-export function layOut(model, space, choice = {}) {
-  const frame = frameOf(space);
-  const watches = watchesOf(model, choice.server);
-  const wanted = placeRows(model, frame, choice);
-  const ranked = rankedClients(model, wanted, watches, choice);
-  const column = columnOf(frame, ranked.length);
-  const unseated = ranked.slice(column.seats).flatMap(({session}) => session || []);
-  const rows = unseated.length ? placeRows(model, frame, {...choice, unseated}) : wanted;
-  return arranged(model, frame, rows, watches, ranked, column);
+/** The branches of the last row in sight and of its ancestors, as far as they have siblings further down.
+ * @param {PlacedRow[]} rows @param {Geometry} geometry @param {Viewport} viewport */
+function trunksOf(rows, geometry, {listing, scrollTop}) {
+  const found = [];
+  for (let row = listing.rows[rowNumberOf(listing, rows[rows.length - 1].path)]; row.depth;) {
+    const parent = listing.rows[rowNumberOf(listing, row.above)];
+    const y = Math.max(0, middleOf(geometry, scrollTop, parent) + geometry.body / 2);
+    if (row.place < row.siblings) found.push({x: indentOf(geometry, row.depth - 1) + 0.45 * geometry.indent, y});
+    row = parent;
+  }
+  return found;
 }
 
-/** Everything around the rows at which lines end. `trunks` are rows further down, of which only the branches show.
- * @param {Model} model @param {Frame} frame @param {PlacedRow[]} rows @param {ReturnType<typeof watchesOf>} watches
- * @param {Client[]} ranked @param {ReturnType<typeof columnOf>} column */
-export function arranged(model, frame, rows, watches, ranked, column) {
-  const clients = placeClients(model, ranked.slice(0, column.seats), column, rows, watches);
-  const watched = rows.map(row => placeEyes(row, watches, clients, frame));
-  return {
-    ...frame,
-    rows,
-    ends: rows,
-    trunks: /** @type {PlacedRow[]} */ ([]),
-    clients,
-    moreClients: ranked
-      .slice(column.seats)
-      .map(({name}) => name)
-      .sort(natural),
-    isDense: column.isDense,
-    eyes: watched.flatMap(({eyes}) => eyes),
-    crowds: watched.map(({crowd}) => crowd).filter(({count}) => count),
-    ...placeServers(frame.isBare ? [] : serversOf(model.view), frame),
-  };
-}
-
-/** The watches, and those that have fired, until their clients have done something else. Real clients leave no time
- * to see that, so with them a deleted znode keeps its notifications. @param {Model} model @param {string} [server]
- * @returns {{path: string, kind: string, name: string, session?: number, isDormant?: boolean, fired?: import('./facts.js').Fact}[]} */
-export function watchesOf(model, server) {
-  const latest = new Map(model.recent.map(fact => [fact.who[0], fact]));
-  const isInRealTime = Object.values(model.owners).some(({isReal}) => isReal);
-  const isWatched = (/** @type {{paths: string[]}} */ {paths}) => model.watches.some(it => it.path === paths[0]);
-  const fired = model.recent.flatMap(fact => {
-    const isKept =
-      latest.get(fact.who[0]) === fact ||
-      (isInRealTime && /^notified.(deleted|gone)/.test(fact.kind) && !isWatched(fact));
-    return fact.notice && isKept ? [{...fact.notice, name: fact.who[0], fired: fact}] : [];
+/** A watcher has a line only if it stands beside the znode or the next one, so that no line crosses the picture.
+ * @param {Shot} shot @param {PlacedRow[]} rows @param {PlacedFace[]} faces @param {Geometry} geometry @returns {PlacedEye[]} */
+const placeEyes = ({eyes}, rows, faces, {words, pill, faceX, face, right}) =>
+  rows.flatMap((row, i) => {
+    const isNear = (/** @type {PlacedFace} */ {home, slot}) =>
+      home === row.path ||
+      (home === rows[i + 1]?.path &&
+        !slot &&
+        rows[i + 1].depth === row.depth &&
+        !faces.some(it => it.home === row.path && it.slot));
+    const limit =
+      row.owner || faces.some(({home}) => home === row.path)
+        ? faceX - 1.3 * face
+        : row.depth
+          ? right
+          : row.x + row.width + 5 * words;
+    let x = row.x + row.width + (row.owner ? -0.1 : 0.3 + EYE_EM / 2) * words;
+    return eyes
+      .filter(({path}) => path === row.path)
+      .map(eye => {
+        const watchers = faces.filter(it => isNear(it) && eye.who.includes(it.name));
+        const names = eye.who.toSorted(natural).join(' ');
+        const fits = eye.who.length <= MOST_NAMED_WATCHERS && x + EYE_EM * words + widthOf(names, words) < limit;
+        const count = eye.who.length > 1 ? `×${eye.who.length}` : '';
+        const label = watchers.length === eye.who.length ? '' : fits && !watchers.length ? names : count;
+        const placed = {...eye, x, y: row.y + (row.owner ? 0.46 * pill : 0), label, watchers};
+        x += (EYE_EM + 0.4) * words + widthOf(label, words);
+        return placed;
+      });
   });
-  const set = shownWatches(model, server).map(it => ({...it, name: nameOfSession(model, it.session)}));
-  return [
-    ...new Map(
-      [...(server ? [] : dormantWatches(model)), ...set, ...fired].map(it => [`${it.name} ${it.kind} ${it.path}`, it]),
-    ).values(),
+
+/** @param {Shot} shot @param {Geometry} geometry @param {Viewport} viewport @returns {Layout} */
+export function layOut(shot, geometry, viewport) {
+  const {top, bottom, body, pill} = geometry;
+  const rows = shot.rows.map(row => placeRow(shot, row, geometry, viewport));
+  const bench = benchOf(
+    geometry,
+    rows[0],
+    shot.eyes.some(({path}) => path === '/'),
+  );
+  const isInSight = (/** @type {PlacedFace} */ {y, r}) => y - 0.6 * r >= top && y + 0.6 * r <= bottom;
+  const beside = placeBeside(shot.faces, rows, geometry).filter(isInSight);
+  const onBench = placeOnBench(shot, bench, geometry).filter(it => geometry.hasSide || isInSight(it));
+  const faces = [...beside, ...onBench];
+  const ensemble = placeServers(shot, geometry);
+  const drawn = new Set(faces.map(({name}) => name));
+  const taken = [
+    ...rows.map(({x, y, width, owner}) => boxAround({x: x + width / 2, y}, width, owner ? pill : body)),
+    ...faces.flatMap(it => [boxAround(it, 2.2 * it.r), it.words]),
+    ...Object.values(ensemble.seats).flatMap(seat => [boxAround(seat, 1.8 * seat.r), seat.card]),
   ];
-}
-
-/** Rows with a client beside them get its height, as far as there is room. @param {Model} model @param {Frame} frame
- * @param {Choice & {unseated?: number[]}} choice @returns {PlacedRow[]} */
-function placeRows(model, frame, choice) {
-  const {em, top, bottom, right, pitch} = frame;
-  const indented = (/** @type {Row} */ row) => {
-    const x = indentOf(frame, row.depth);
-    return {...row, x, notes: wrapped(choice.notesOf?.(row) ?? [], em, right - x - 1.4 * em)};
-  };
-  const heightOf = (/** @type {{notes: string[]}} */ {notes}) => (ROW_EM + NOTE_EM * notes.length) * em;
-  const spareOf = (/** @type {{notes: string[]}[]} */ all) =>
-    all.reduce((rest, row) => rest - heightOf(row), bottom - top);
-  let most = Math.max(2, Math.min(MAX_ROWS, Math.floor((bottom - top) / (ROW_EM * em))));
-  let rows = rowsOf(model, most, choice).map(indented);
-  while (spareOf(rows) < 0 && most > 2) rows = rowsOf(model, --most, choice).map(indented);
-  const owned = rows.filter(({owner}) => owner).length;
-  const spare = Math.max(0, spareOf(rows));
-  const extra = Math.min(pitch - ROW_EM * em, spare / (owned || 1));
-  const air = Math.min(0.3 * em, (spare - owned * extra) / rows.length);
-  let y = top;
-  return rows.map(row => {
-    const more = row.owner ? extra : air;
-    const middle = y + (ROW_EM * em + more) / 2;
-    y += heightOf(row) + more;
-    const client = row.owner ? nameOfSession(model, row.owner) : '';
-    return {...row, y: middle, client, ...wordsOf(row, client, em, right - row.x - 1.2 * em)};
-  });
-}
-
-/** @param {string[]} phrases @param {number} em @param {number} room @returns {string[]} lines */
-function wrapped(phrases, em, room) {
-  /** @type {string[]} */ const lines = [];
-  for (const phrase of phrases) {
-    const longer = `${lines.at(-1)} · ${phrase}`;
-    if (lines.length && textWidth(longer, em) <= room) lines[lines.length - 1] = longer;
-    else lines.push(fitText(phrase, em, room));
-  }
-  return lines;
-}
-
-/** What stands in a znode. Recipes write their client's name, which its colour and its line say already.
- * @param {Row} row @param {string} client @param {number} em @param {number} room */
-export function wordsOf(row, client, em, room) {
-  const {path, above, folded, isOpen} = row;
-  const data = shownData(row);
-  const signsEm = (isOpen === undefined ? 0 : FOLD_EM) + (row.protected ? PADLOCK_EM : 0);
-  const padding = (1.1 + signsEm) * em + (folded ? textWidth(` +${folded}`, em) : 0);
-  const whole = path === '/' ? '/' : `${above === parentOf(path) ? '' : '…/'}${shortName(nameOf(path))}`;
-  let name = whole;
-  for (let most = whole.length - 1; most > 1 && textWidth(name, em) > room - padding; most--)
-    name = elided(whole, most);
-  const isShown = data && dataText(data) !== `“${client}”` && !isServersOwn(path);
-  const rest = room - padding - textWidth(`${name} `, em);
-  const text = isShown && rest > 2.5 * em ? fitText(dataText(data), em, rest) : '';
-  return {name, text, width: Math.max(1.8 * em, padding + textWidth(text ? `${name} ${text}` : name, em))};
-}
-
-/** A row's eyes, and before them the count of its other watches.
- * @param {PlacedRow} row @param {ReturnType<typeof watchesOf>} watches @param {PlacedClient[]} clients @param {Frame} frame
- * @returns {{eyes: Eye[], crowd: Point & {path: string, count: number, label: string}}} */
-function placeEyes(row, watches, clients, {em, right, clientX}) {
-  const all = watches.filter(({path}) => path === row.path);
-  const drawn = all
-    .flatMap(({path, kind, name, session, fired, isDormant}) => {
-      const client = clients.find(it => it.session === session) ?? clients.find(it => it.name === name);
-      return client ? [{path, kind, client, fired, isDormant}] : [];
-    })
-    .sort((a, b) => b.client.y - a.client.y)
-    .slice(0, MAX_EYES_IN_ROW);
-  if (row.hiddenAt !== undefined) {
-    const end = {x: row.x + row.width, y: row.y};
-    return {
-      eyes: drawn.map(eye => ({...eye, ...end, isHidden: true})),
-      crowd: {path: row.path, count: 0, label: '', ...end},
-    };
-  }
-  const count = all.filter(it => !it.fired).length - drawn.filter(it => !it.fired).length;
-  const undrawn = all.find(it => !it.fired && !drawn.some(({client}) => client.name === it.name));
-  const label = count === 1 && undrawn ? undrawn.name : `×${count}`;
-  const [start, y] = [row.x + row.width + (row.owner ? 0.2 : 0.8) * em, row.y + (row.owner ? 0.58 * em : 0)];
-  const x = start + (count ? 2 * em + textWidth(label, em) : 0);
-  const step = Math.max(0.5 * em, Math.min(1.9 * em, (right - x) / drawn.length));
+  const parts = {...geometry, ...ensemble, rows, faces, bench, taken};
   return {
-    eyes: drawn.map((eye, i) => ({...eye, x: Math.min(x + i * step, clientX - 2 * em), y})),
-    crowd: {path: row.path, count, label, x: start, y},
+    ...parts,
+    trunks: trunksOf(rows, geometry, viewport),
+    eyes: placeEyes(shot, rows, beside, geometry),
+    wires: placeWires(shot.wires, parts),
+    moreClients: [...new Set(shot.everybody)].filter(name => !drawn.has(name)).sort(natural),
   };
-}
-
-/** A small ring, or a row. @param {string[]} ids @param {Frame} frame */
-function placeServers(ids, {em, left, freeX, height, isStacked}) {
-  const right = freeX + em;
-  const radius = Math.min(3.3 * em, height / 2 - 2.2 * em);
-  const hub = {x: left + 5.5 * em, y: Math.min(8.6 * em, height / 2 + 0.4 * em)};
-  const step = isStacked ? Math.min(3.4 * em, (right - left - em) / ids.length) : (2 * Math.PI * radius) / ids.length;
-  const servers = ids.map((id, i) => {
-    const angle = (2 * Math.PI * i) / ids.length;
-    if (isStacked) return {id, x: (left + right) / 2 + (i - (ids.length - 1) / 2) * step, y: 2.2 * em};
-    return {id, x: hub.x + radius * Math.sin(angle), y: hub.y - radius * Math.cos(angle)};
-  });
-  return {servers, hub, serverRadius: Math.min(1.15 * em, 0.45 * step)};
 }

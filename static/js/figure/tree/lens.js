@@ -2,7 +2,6 @@
 
 import {isHere} from '../../core/server.js';
 import {loadStyles} from '../../core/styles.js';
-import {hueOf, usualHue} from './hues.js';
 import {invitationsOf} from './invitations.js';
 import {TreeStage} from './live.js';
 import {modelAt} from './models.js';
@@ -17,10 +16,6 @@ export const prepare = ctx => Promise.all([ctx.i18n.more('tree'), loadStyles('tr
 /** @param {Lens} ring ZooKeeper's own lens @param {Ctx} ctx @returns {Lens} */
 export function treeLens(ring, ctx) {
   const departed = () => ctx.store.marks().flatMap(({mark, node}) => (mark === 'leave' ? node : []));
-  const hueNow = (/** @type {string} */ client) => {
-    const {view} = ctx.playhead.shown;
-    return view ? hueOf(modelAt(ctx, view), client) : usualHue(client);
-  };
   // What happened in a room before this picture was opened is no news.
   const opened = ctx.story ? ctx.store.now : 0;
   const withNews = (/** @type {import('../../types.js').View} */ view) => {
@@ -29,7 +24,6 @@ export function treeLens(ring, ctx) {
   };
   return {
     ...ring,
-    hueOf: hueNow,
     showsTree: true,
     ownStage: () => TreeStage,
     reference: name => (['who', 'notified', 'ghosts'].includes(name) ? 'client' : ring.reference(name)), // also one that has left

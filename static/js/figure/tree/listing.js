@@ -1,23 +1,17 @@
 /** The tree as a visitor has folded it: every znode has a row, or is counted at a folded ancestor. */
 
 import {parentOf} from '../zookeeper-values.js';
-import {byAge, exceptionsIn, indexOf, shownWatches} from './rows.js';
+import {byAge, byName, comingIn, exceptionsIn, indexOf, shownWatches} from './rows.js';
 import {znodeAt, znodesOf} from './znodes.js';
 
 /** @import {Model} from './model.js' */
 /** @import {Row, State} from './rows.js' */
 /** @import {Znode} from './znodes.js' */
-/** `top` and `height` are in em. It is child number `place` of `siblings`.
- * @typedef {Row & {notes: string[], top: number, height: number, place: number, siblings: number}} ListedRow */
+/** `top` and `height` are in em, and `firstEm` is the part of the height around the znode itself. It is child number `place` of `siblings`.
+ * @typedef {Row & {notes: string[], top: number, height: number, firstEm: number, place: number, siblings: number}} ListedRow */
 /** @typedef {{rows: ListedRow[], numbers: Map<string, number>, height: number}} Listing */
 
-export const ROW_EM = 2.1,
-  OWNED_ROW_EM = 2.8,
-  NOTE_EM = 1.15;
-/** A row of a tree that scrolls is lower, as far as it stays this easy to touch. */
-const [LEAST_ROW_EM, LEAST_ROW_PX] = [1.8, 27];
-/** @param {number} em in px */
-export const listedRowEm = em => Math.max(LEAST_ROW_EM, Math.min(ROW_EM, LEAST_ROW_PX / em));
+export const NOTE_EM = 1.15;
 /** A znode with more children is large. It begins folded if it is that when it is first seen. */
 export const FEW_CHILDREN = 20;
 
@@ -27,6 +21,7 @@ export class Folds {
     ['/', true],
     ['/zookeeper', false],
   ]);
+  /** Whether children are sorted by name, and not by age. */ isByName = false;
   changes = 0;
 
   /** @param {Znode} znode */
@@ -41,6 +36,11 @@ export class Folds {
     this.open.set(path, isOpen);
   }
 
+  toggleOrder() {
+    this.isByName = !this.isByName;
+    this.changes++;
+  }
+
   /** @param {string} path */
   openAbove(path) {
     for (let at = path; at !== '/'; at = parentOf(at)) this.set(parentOf(at), true);
@@ -51,6 +51,7 @@ export class Folds {
  * @param {Model} model @param {string} server */
 function additionsTo(model, server) {
   const [znodes, added] = [znodesOf(model.tree), exceptionsIn(model, server)];
+  for (const znode of comingIn(model, server)) added.set(znode.path, znode);
   const watched = [...shownWatches(model, server), ...model.recent.flatMap(({notice}) => notice ?? [])];
   /** @type {State} */ const state = model.partialSince ? '' : 'absent';
   for (const path of [...watched.map(it => it.path), ...[...added.keys()].map(parentOf)])
@@ -59,9 +60,10 @@ function additionsTo(model, server) {
   return added;
 }
 
-/** @param {Model} model @param {Folds} folds @param {string} server whose copy is shown, or ''
+/** The rows, which have no heights until `stack` gives them some.
+ * @param {Model} model @param {Folds} folds @param {string} server whose copy is shown, or ''
  * @param {(row: Row) => string[]} notesOf @returns {Listing} */
-export function listingOf(model, folds, server, notesOf, rowEm = ROW_EM) {
+export function listingOf(model, folds, server, notesOf) {
   const [znodes, added] = [znodesOf(model.tree), additionsTo(model, server)];
   const {children} = indexOf(znodes);
   /** @type {Map<string, string[]>} */ const extra = new Map();
@@ -69,23 +71,38 @@ export function listingOf(model, folds, server, notesOf, rowEm = ROW_EM) {
     if (!znodes.has(path)) extra.set(parentOf(path), [...(extra.get(parentOf(path)) ?? []), path]);
   const find = (/** @type {string} */ path) => added.get(path) ?? znodes.get(path) ?? znodeAt(path);
   /** @type {Listing} */ const listing = {rows: [], numbers: new Map(), height: 0};
-  const stack = [{znode: find('/'), above: '', depth: 0, place: 1, siblings: 1}];
-  for (let next = stack.pop(); next; next = stack.pop()) {
+  const waiting = [{znode: find('/'), above: '', depth: 0, place: 1, siblings: 1}];
+  for (let next = waiting.pop(); next; next = waiting.pop()) {
     const {znode, ...position} = next;
     const {path} = znode;
     const known = children.get(path) ?? [];
     const isOpen = folds.isOpen(znode);
-    const below = isOpen ? [...known, ...(extra.get(path) ?? [])].map(find).sort(byAge) : [];
+    const below = isOpen ? [...known, ...(extra.get(path) ?? [])].map(find).sort(folds.isByName ? byName : byAge) : [];
     const folded = Math.max(0, znode.children - below.length);
-    /** @type {Row} */ const row = {state: '', ...znode, ...position, folded, priority: 0};
+    /** @type {ListedRow} */
+    const row = {state: '', ...znode, ...position, folded, priority: 0, notes: [], top: 0, height: 0, firstEm: 0};
     if (path !== '/' && (known.length || extra.has(path))) row.isOpen = isOpen;
-    const notes = notesOf(row);
-    const height = (row.owner ? OWNED_ROW_EM : rowEm) + NOTE_EM * notes.length;
+    row.notes = notesOf(row);
     listing.numbers.set(path, listing.rows.length);
-    listing.rows.push(Object.assign(row, position, {notes, top: listing.height, height}));
-    listing.height += height;
+    listing.rows.push(row);
     for (let place = below.length; place > 0; place--)
-      stack.push({znode: below[place - 1], above: path, depth: row.depth + 1, place, siblings: below.length});
+      waiting.push({znode: below[place - 1], above: path, depth: row.depth + 1, place, siblings: below.length});
+  }
+  return listing;
+}
+
+/** Gives each row the height that its clients and notes need. Unless the bench is at the side, it is beside the root.
+ * @param {Listing} listing @param {import('./places.js').Places} places
+ * @param {{rowEm: number, seatEm: number, hasSide: boolean, scrolls: boolean}} geometry */
+export function stack(listing, {beside, bench}, {rowEm, seatEm, hasSide, scrolls}) {
+  const hasBench = !hasSide && (scrolls || bench.length > 0);
+  listing.height = 0;
+  for (const row of listing.rows) {
+    const seats = beside.get(row.path)?.length ?? (row.owner || (hasBench && !row.depth) ? 1 : 0);
+    row.top = listing.height;
+    row.firstEm = seats ? seatEm : rowEm;
+    row.height = row.firstEm + Math.max(Math.max(0, seats - 1) * seatEm, NOTE_EM * row.notes.length);
+    listing.height += row.height;
   }
   return listing;
 }

@@ -2,6 +2,7 @@
 
 import {h, set, svg} from '../../core/dom.js';
 import {namesOf} from '../stage/direction.js';
+import {boxAround, distance, overlaps} from '../ring/geometry.js';
 import {gestures, splitByLine} from '../stage/gestures.js';
 import {browsingOf} from './browsing.js';
 import {Controls} from './controls.js';
@@ -10,7 +11,7 @@ import {Scroller} from './scroller.js';
 
 /** @import {Changed, Ctx, Shown} from '../../types.js' */
 /** @import {Target} from '../stage/gestures.js' */
-/** @import {Point} from './layout.js' */
+/** @import {Point} from '../ring/types.js' */
 
 /** A shorter drag cuts nothing. */
 const MIN_CUT_PX = 40;
@@ -28,7 +29,7 @@ export class TreeStage {
     holder.after(this.frame);
     this.drawing = new Drawing(this.root, ctx);
     this.svg = this.drawing.svg;
-    this.surface = null;
+    /** @type {null} */ this.surface = null;
     this.isCalm = false;
     /** @type {Shown|undefined} */ this.shown = undefined;
     this.knife = svg('path', {class: 'zt-cut'}, svg('svg', {class: 'zt-knife', 'aria-hidden': 'true'}, this.root));
@@ -38,6 +39,7 @@ export class TreeStage {
     this.resized.observe(this.root);
     gestures(this.root, this);
     this.root.addEventListener('click', e => this.openZnode(e));
+    this.root.addEventListener('click', e => this.showCopy(e));
     this.root.addEventListener('keydown', e => this.key(e));
   }
 
@@ -113,10 +115,15 @@ export class TreeStage {
     this.frame.remove();
   }
 
+  /** The servers and the clients that are drawn. */
+  get discs() {
+    const {seats = {}, faces = []} = this.drawing.last?.layout ?? {};
+    return [...Object.entries(seats).map(([id, it]) => ({...it, id})), ...faces.map(it => ({...it, id: it.machine}))];
+  }
+
   /** Where a client or a server is, for its menu. @param {string} _kind @param {string} id */
   placeOf(_kind, id) {
-    const {servers = [], clients = [], hub = {x: 0, y: 0}} = this.drawing.last?.layout ?? {};
-    const {x, y} = servers.find(it => it.id === id) ?? clients.find(it => it.machine === id) ?? hub;
+    const {x, y} = this.discs.find(it => it.id === id) ?? this.drawing.last?.layout.hub ?? {x: 0, y: 0};
     const [own, holder] = [this.root, this.frame.closest('.stages') ?? this.frame].map(el =>
       el.getBoundingClientRect(),
     );
@@ -127,6 +134,16 @@ export class TreeStage {
   openZnode({target}) {
     const znode = /** @type {Element} */ (target).closest('[data-path][role="button"]')?.getAttribute('data-path');
     if (znode) this.open(znode);
+  }
+
+  /** A click on a server's cell shows its copy of the tree, and a second one the committed tree again. @param {MouseEvent} e */
+  showCopy({clientX, clientY}) {
+    const {selection} = this.ctx;
+    const {left, top} = this.root.getBoundingClientRect();
+    const point = boxAround({x: clientX - left, y: clientY - top}, 1);
+    const [id] =
+      Object.entries(this.drawing.last?.layout.seats ?? {}).find(([, it]) => overlaps(it.shelf, point)) ?? [];
+    if (id && this.drawing.scroller && this.controls) selection.set({copy: selection.get().copy === id ? '' : id});
   }
 
   /** The explorer's panel has a znode's data, and what can be done with it. @param {string} path */
@@ -142,8 +159,9 @@ export class TreeStage {
     if (!this.drawing.svg.contains(el) || !['Enter', ' ', 'ArrowUp', 'ArrowDown'].includes(e.key)) return;
     e.preventDefault();
     e.stopPropagation();
-    const neighbour = e.key === 'ArrowUp' ? el.previousElementSibling : el.nextElementSibling;
-    if (e.key === 'ArrowUp' || e.key === 'ArrowDown') /** @type {SVGElement|null} */ (neighbour)?.focus();
+    const all = [...this.svg.querySelectorAll('[tabindex]')];
+    const neighbour = e.key === 'ArrowUp' ? all[all.indexOf(el) - 1] : all[all.indexOf(el) + 1];
+    if (e.key === 'ArrowUp' || e.key === 'ArrowDown') /** @type {SVGElement|undefined} */ (neighbour)?.focus();
     else if (el.dataset.node) this.openMenu({kind: 'node', id: el.dataset.node});
     else this.openZnode(e);
   }
@@ -152,12 +170,8 @@ export class TreeStage {
 
   /** @param {number} x @param {number} y @returns {Target} */
   find(x, y) {
-    const {servers = [], clients = []} = this.drawing.last?.layout ?? {};
-    const distance = (/** @type {Point} */ it) => Math.hypot(it.x - x, it.y - y);
-    const [near] = [...servers, ...clients.map(it => ({...it, id: it.machine}))].sort(
-      (a, b) => distance(a) - distance(b),
-    );
-    return near?.id && distance(near) < 1.7 * this.space.em ? {kind: 'node', id: near.id} : {kind: '', id: ''};
+    const near = this.discs.find(it => distance(it, {x, y}) < 1.25 * it.r);
+    return near?.id ? {kind: 'node', id: near.id} : {kind: '', id: ''};
   }
 
   /** @param {Target} target */
@@ -189,10 +203,10 @@ export class TreeStage {
   cut(a, b, isDone) {
     const {layout} = this.drawing.last ?? {};
     const isAtServers =
-      layout && (layout.isStacked ? Math.min(a.y, b.y) < layout.top : Math.min(a.x, b.x) < layout.treeX);
+      layout && (layout.isStacked ? Math.min(a.y, b.y) < layout.top : Math.max(a.x, b.x) > layout.right);
     if (!isAtServers || !this.ctx.layers) return this.cancelCut();
     set(this.knife, {d: isDone ? '' : `M${a.x} ${a.y}L${b.x} ${b.y}`});
-    const groups = splitByLine(Object.fromEntries(layout.servers.map(it => [it.id, it])), a, b);
+    const groups = splitByLine(layout.seats, a, b);
     if (isDone && groups.every(group => group.length) && Math.hypot(b.x - a.x, b.y - a.y) > MIN_CUT_PX)
       this.ctx.actions.run('network.partition', groups);
   }

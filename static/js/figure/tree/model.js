@@ -4,10 +4,9 @@
  */
 
 import {bodyOf} from '../../core/events.js';
-import {natural} from '../../core/i18n.js';
 import {reduce} from '../../core/reduce.js';
 import {SERVICE, firstNameOf, hex, serversOf, stateOf} from '../zookeeper-values.js';
-import {servingIn} from './ensemble.js';
+import {beliefOf, servingIn} from './ensemble.js';
 import {
   clientIn,
   factsOfAnswer,
@@ -17,7 +16,7 @@ import {
   isWriteByHand,
   withoutRefusals,
 } from './facts.js';
-import {withHue} from './hues.js';
+import {afterSending, withChange} from './trips.js';
 import {
   CHILDREN_CHANGED,
   DATA_CHANGED,
@@ -43,7 +42,9 @@ import {EMPTY, entriesAfter, isOutline, pathsOf, versionAt, versionOf, withEntry
  * @property {Version} tree all that is committed
  * @property {Record<string, number>} sessions the time-out of each, in µs
  * @property {Record<string, {name: string, isReal: boolean}>} owners by session. A real client keeps its first name
- * @property {Record<string, string>} hues by client
+ * @property {import('./trips.js').Trip[]} trips
+ * @property {Record<string, string>} lostServers by client, the server to which it last lost a connection
+ * @property {Record<string, string>} lastBeliefs by session, what its client believed when it crashed
  * @property {number[]} unheard sessions of which their clients have not heard. One whose server crashes meanwhile is never used
  * @property {Watch[]} watches
  * @property {Record<string, Fields>} calls unanswered requests, by client and xid
@@ -65,8 +66,8 @@ const MAX_RECENT = 40,
   MAX_KINDS = 400;
 
 /** The model of a view without its past. @param {View} view @param {string} side @param {Outline} [outline]
- * @param {Model['hues']} [shownHues] those that clients have had on this page @returns {Model} */
-export function modelOf(view, side, outline, shownHues = {}) {
+ * @returns {Model} */
+export function modelOf(view, side, outline) {
   const trees = outline?.trees ?? {};
   const [server, last] = committedIn(view);
   const state = stateOf(view, server) ?? {};
@@ -89,14 +90,23 @@ export function modelOf(view, side, outline, shownHues = {}) {
   const calls = clients.flatMap(({client, requests = []}) =>
     requests.map((/** @type {Fields} */ it) => [`${client} ${it.xid}`, it.operation]),
   );
-  const present = Object.keys(sessions)
-    .map(session => nameOfSession({owners}, Number(session)))
-    .sort(natural);
   return {
-    ...{view, side, tree, trees, proposals: [], writes: [], recent: [], kinds: [], unheard: []},
+    ...{
+      view,
+      side,
+      tree,
+      trees,
+      proposals: [],
+      writes: [],
+      recent: [],
+      kinds: [],
+      unheard: [],
+      trips: [],
+      lostServers: {},
+      lastBeliefs: {},
+    },
     sessions,
     owners,
-    hues: present.reduce((hues, client) => (hues[client] ? hues : withHue(hues, client, present)), shownHues),
     calls: Object.fromEntries(calls),
     watches: outline?.watches ?? noted,
     partialSince: outline || isKnown ? 0 : view.seq,
@@ -163,8 +173,10 @@ export function advance(before, event) {
     else if (rule === 'session-established') {
       model.unheard = model.unheard.filter(it => it !== Number(session));
       model.writes = model.writes.filter(it => it.session !== Number(session));
-    } else if (rule === 'client-connects' && !Number(session))
-      model.hues = withHue(model.hues, event.node, presentIn(model));
+    } else if (/^server-(silent|hung-up)$/.test(rule) && clientIn(before, event.node).phase === 'connected')
+      model.lostServers = {...model.lostServers, [event.node]: clientIn(before, event.node).server};
+  const crashed = event.kind === 'crash' ? clientIn(before, event.node) : {};
+  if (crashed.session) model.lastBeliefs = {...model.lastBeliefs, [crashed.session]: beliefOf(crashed)};
   const found = event.kind === 'send' ? sent(model, event) : event.service === SERVICE ? served(model, event) : [];
   const facts = [...found, ...factsOfEvent(before, model, event)].filter(({who}) => who[0] !== SETUP);
   for (const fact of facts) {
@@ -175,19 +187,12 @@ export function advance(before, event) {
   return [model, facts];
 }
 
-/** The clients that have a session, are about to get one, or still believe that they have one. @param {Model} model */
-const presentIn = model => [
-  ...new Set([
-    ...Object.keys(model.sessions).map(session => nameOfSession(model, Number(session))),
-    ...Object.keys(model.view.nodes).filter(id => (clientIn(model, id).phase ?? 'closed') !== 'closed'),
-  ]),
-];
-
 // The functions below assign to the fields of a fresh model, and return facts.
 
 /** @param {Model} model @param {TraceEvent} event @returns {Fact[]} */
 function sent(model, event) {
   const {dst, type, fields} = bodyOf.send(event);
+  model.trips = afterSending(model.trips, event, machine => clientIn(model, machine).session);
   if (type === 'Call') model.calls = {...model.calls, [`${event.node} ${fields.xid}`]: fields.operation};
   if (type === 'Call' && fields.operation.path && isWriteByHand(model, event.node, fields))
     model.writes = [
@@ -277,8 +282,11 @@ function commit(model, {log, lastProcessed, sessions}) {
     const entry = model.proposals.findLast(({zxid}) => zxid === logged.zxid) ?? logged;
     if (isOutline(entry)) model.partialSince ||= model.view.seq;
     model.tree = withEntry(model.tree, entry);
-    endWrite(model, entry.command.session, entry.command.cxid);
-    return factsOfWrite(model, entry.command, nameOfSession(model, entry.command.session));
+    const {session, cxid} = entry.command;
+    const name = nameOfSession(model, session);
+    endWrite(model, session, cxid);
+    if (cxid) model.trips = withChange(model.trips, it => it.name === name && it.xid === cxid, {zxid: entry.zxid});
+    return factsOfWrite(model, entry.command, name);
   });
   model.proposals = model.proposals.filter(({zxid}) => zxid > model.tree.zxid);
   model.sessions = sessions;

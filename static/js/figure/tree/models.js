@@ -1,6 +1,5 @@
 /** The model at any moment of a page's trace. It keeps checkpoints, and asks the room for what happened before the page came. */
 
-import {session} from '../../core/page.js';
 import {clientService} from '../zookeeper-values.js';
 import {advance, modelOf} from './model.js';
 
@@ -8,7 +7,7 @@ import {advance, modelOf} from './model.js';
 /** @import {Model} from './model.js' */
 /** @typedef {{seq: number, model: Model}} Point */
 /** Of one branch. `latest` was computed last, from the look-ahead `future` if it has one.
- * @typedef {{points: Point[], latest?: Point & {future?: unknown}, isFetching?: boolean, hues?: Model['hues']}} Known */
+ * @typedef {{points: Point[], latest?: Point & {future?: unknown}, isFetching?: boolean}} Known */
 
 const CHECKPOINT_EVENTS = 200,
   MAX_CHECKPOINTS = 400;
@@ -40,17 +39,8 @@ export function modelAt(ctx, view) {
   }
   const isAhead = view.seq > store.head;
   if (!isAhead || store.future) known.latest = {seq: view.seq, model, future: isAhead ? store.future : undefined};
-  if (store.you.id && model.hues !== known.hues) rememberHues(store, (known.hues = model.hues));
   return model;
 }
-
-/** A colour depends on who else was there, which a page no longer knows after a reload or a gap in its trace.
- * @param {Ctx['store']} store @param {Model['hues']} hues */
-const rememberHues = (store, hues) => session('hues', store.room.id, new URLSearchParams(hues).toString());
-
-/** @param {Ctx['store']} store */
-const rememberedHues = store =>
-  Object.fromEntries(new URLSearchParams(store.you.id ? session('hues', store.room.id) : ''));
 
 /** The nearest point from which the page has all events up to a view. @param {Ctx} ctx @param {Known} known @param {View} view @returns {Point} */
 function startOf(ctx, known, view) {
@@ -61,12 +51,11 @@ function startOf(ctx, known, view) {
   const isValid = latest && latest.seq <= view.seq && (!latest.future || latest.future === future);
   const near = isValid && latest.seq >= (point?.seq ?? 0) ? latest : point;
   if (near && history.range(near.seq + 1, end).length >= end - near.seq) return near;
-  const hues = rememberedHues(ctx.store);
   let base = history.find(end)?.base;
-  if (!base) return {seq: view.seq, model: modelOf(view, clientService(ctx), undefined, hues)};
+  if (!base) return {seq: view.seq, model: modelOf(view, clientService(ctx))};
   for (const chunk of history.chunks.toReversed())
     if (chunk.base.seq < base.seq && chunk.lastSeq >= base.seq) base = chunk.base;
-  return keep(known, {seq: base.seq, model: modelOf(base, clientService(ctx), ctx.store.outline, hues)});
+  return keep(known, {seq: base.seq, model: modelOf(base, clientService(ctx), ctx.store.outline)});
 }
 
 /** @param {Known} known @param {Point} point */
@@ -83,15 +72,27 @@ export async function complete(ctx, {partialSince, view: shown}) {
   const first = partialSince >= store.oldest && store.history.view(partialSince);
   const view = first || store.history.view(Math.min(shown.seq, store.head));
   if (!view || view.seq < partialSince) return;
-  const {recent, kinds, owners, proposals, side, hues} = modelAt(ctx, view);
+  const {recent, kinds, owners, proposals, side, trips, lostServers, lastBeliefs} = modelAt(ctx, view);
   known.isFetching = true;
   const outline = await store
     .fetchJson(`${store.branchUrl(store.branch)}/znodes/outline?seq=${view.seq}`)
     .catch(() => null);
   if (outline?.trees) {
     Object.assign(known, {points: known.points.filter(({seq}) => seq < view.seq), latest: undefined});
-    const whole = modelOf(view, side, outline, hues);
-    keep(known, {seq: view.seq, model: {...whole, recent, kinds, proposals, owners: {...owners, ...whole.owners}}});
+    const whole = modelOf(view, side, outline);
+    keep(known, {
+      seq: view.seq,
+      model: {
+        ...whole,
+        recent,
+        kinds,
+        proposals,
+        trips,
+        lostServers,
+        lastBeliefs,
+        owners: {...owners, ...whole.owners},
+      },
+    });
   } else await new Promise(resolve => playhead.later(() => resolve(undefined), RETRY_MS));
   known.isFetching = false;
   playhead.changed({all: true});

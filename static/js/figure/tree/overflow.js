@@ -5,10 +5,9 @@ import {FEW_CHILDREN, rowNumberAt} from './listing.js';
 import {nameOfSession} from './model.js';
 import {indexOf} from './rows.js';
 import {elided} from './spelling.js';
-import {describeUnseated} from './words.js';
 import {znodesOf} from './znodes.js';
 
-/** @import {Layout} from './layout.js' */
+/** @import {Layout} from './types.js' */
 /** @import {Model} from './model.js' */
 
 const MAX_PARENT_CHARS = 16;
@@ -34,7 +33,8 @@ export class Overflow {
   draw(model, layout) {
     const {listing, scrollTop, ctx} = this.scroller;
     const {t} = ctx.i18n;
-    const {top, bottom, right, freeX, height, em, clientX, moreClients} = layout;
+    const {top, bottom, left, right, height, em, side, hasSide, moreClients} = layout;
+    const edge = hasSide ? right - em : right - 7 * em;
     const [first, last] = [em, bottom - top - em].map(y => rowNumberAt(listing, (scrollTop + y) / em));
     const below = listing.rows.length - 1 - last;
     const row = listing.rows[first];
@@ -46,17 +46,15 @@ export class Overflow {
     hide(this.above, !first);
     hide(this.below, !below);
     hide(this.clients, !moreClients.length);
-    // A folder's name keeps away from the ends of the lines, which may lead to other folders.
     set(this.above, {'data-folder': Boolean(this.parent)});
-    place(this.above, {left: this.parent ? layout.treeX : freeX, top: top - 0.7 * em});
-    place(this.below, {left: freeX, top: bottom + 0.7 * em});
+    place(this.above, {left: this.parent ? left : edge, top: top - 0.7 * em});
+    place(this.below, {left: edge, top: bottom + 0.7 * em});
     place(this.clients, {
-      left: layout.isNarrow ? right + 2 : clientX - 1.3 * em,
-      top: height - 0.4 * em,
-      'max-width': layout.labelWidth,
+      left: hasSide ? side.right + em : right,
+      top: hasSide ? height - 1.35 * em : bottom + 0.7 * em,
     });
     set(this.clients, {'aria-label': t('tree.clients.show')});
-    const label = describeUnseated({...layout, labelWidth: layout.labelWidth - 2 * em}, ctx.i18n);
+    const label = hasSide ? `+${moreClients.length}` : t('tree.clients.more', {count: moreClients.length});
     replace(this.clients, `${moreClients} ${label}`, () => [
       h('option', {value: ''}, [label]),
       ...moreClients.map(name => h('option', {value: name}, [name])),
@@ -82,7 +80,7 @@ export class Overflow {
     const owned = [...indexOf(znodesOf(model.tree)).owners].map(([session, path]) => ({session, path}));
     const link = [...owned, ...model.watches].find(({session}) => nameOfSession(model, session) === name);
     this.scroller.browsing.pinned = name;
-    this.show(link ? [link.path] : []);
+    this.show([link?.path ?? '/']);
   }
 
   /** @param {string[]} paths */

@@ -10,7 +10,7 @@ import {numberOf, znodeAt, znodesOf} from './znodes.js';
 /** @import {Model} from './model.js' */
 /** @import {Znode, Znodes} from './znodes.js' */
 /** A znode has just been `deleted`, or is `absent` and only watched. A server's copy `lacks` it, has it as an `extra`, or
- * `differs` in its data. @typedef {''|'deleted'|'absent'|'lacks'|'extra'|'differs'} State */
+ * `differs` in its data. One that is `coming` has been asked for. @typedef {''|'coming'|'deleted'|'absent'|'lacks'|'extra'|'differs'} State */
 /** `above` is the nearest ancestor that is shown, and `folded` counts the children that are not. `priority` is 0 for
  * the most important row. Only one that the visitor can fold has `isOpen`.
  * @typedef {Znode & {state: State, above: string, depth: number, folded: number, priority: number, isOpen?: boolean}} Row */
@@ -21,28 +21,39 @@ const MAX_DEPTH = 4;
 const MAX_PATHS_OF_FACT = 5;
 /** This many of people's own programs and shells keep a row, whatever the story is about. */
 const MAX_PERSONAL = 3;
+/** The `flags` of a request to create a znode. */
+const EPHEMERAL_FLAGS = [1, 3],
+  SEQUENTIAL_FLAGS = [2, 3, 6];
 
-/** `owners` has each session's latest znode.
- * @type {WeakMap<Znodes, {children: Map<string, string[]>, owned: string[], owners: Map<number, string>}>} */
+/** `owners` has each session's latest znode, and `bySession` all of them.
+ * @type {WeakMap<Znodes, {children: Map<string, string[]>, owned: string[], owners: Map<number, string>,
+ *   bySession: Map<number, string[]>}>} */
 const indexes = new WeakMap();
 
 /** @param {Znodes} znodes */
 export function indexOf(znodes) {
   let index = indexes.get(znodes);
   if (index) return index;
-  indexes.set(znodes, (index = {children: new Map(), owners: new Map(), owned: /** @type {string[]} */ ([])}));
+  indexes.set(
+    znodes,
+    (index = {children: new Map(), owners: new Map(), bySession: new Map(), owned: /** @type {string[]} */ ([])}),
+  );
   for (const {path, owner} of [...znodes.values()].sort(byAge)) {
     if (!index.children.has(parentOf(path))) index.children.set(parentOf(path), []);
     if (path !== '/') index.children.get(parentOf(path))?.push(path);
     if (!owner) continue;
     index.owned.push(path);
     index.owners.set(owner, path);
+    if (!index.bySession.get(owner)?.push(path)) index.bySession.set(owner, [path]);
   }
   return index;
 }
 
 /** New znodes come last, so that the others keep their places. @param {Znode} a @param {Znode} b */
 export const byAge = (a, b) => a.czxid - b.czxid || (a.path < b.path ? -1 : 1);
+
+/** As zkCli lists them. @param {Znode} a @param {Znode} b */
+export const byName = (a, b) => (a.path < b.path ? -1 : 1);
 
 /** A path with the ancestors that are shown, from the root down. @param {string} path */
 function lineageOf(path) {
@@ -69,6 +80,21 @@ export function exceptionsIn(model, server) {
       if (znode) found.set(path, {...znode, children: 0, state: 'deleted'});
     }
   return found;
+}
+
+/** The znodes that simulated clients have asked for, and that do not exist yet. A sequential one ends in a question mark.
+ * @param {Model} model @param {string} server whose copy is shown, or '' @returns {(Znode & {state: State})[]} */
+export function comingIn(model, server) {
+  const znodes = znodesOf(model.tree);
+  return model.trips.flatMap(({machine, xid, reply, zxid, operation: {op, path: asked, flags}}) => {
+    const {requests = [], session, outside} = clientIn(model, machine);
+    const isOpen = !reply && !zxid && !outside && requests.some((/** @type {{xid: number}} */ it) => it.xid === xid);
+    if (server || !isOpen || !op.startsWith('create') || model.view.nodes[machine].status === 'crashed') return [];
+    const path = SEQUENTIAL_FLAGS.includes(flags) ? `${asked}?` : asked;
+    if (!path.startsWith('/') || znodes.has(path) || !znodes.has(parentOf(path))) return [];
+    const owner = EPHEMERAL_FLAGS.includes(flags) ? session : 0;
+    return {...znodeAt(path, {owner, czxid: Number.MAX_VALUE}), state: 'coming'};
+  });
 }
 
 /** All watches, except those that a recipe has left on a missing znode and no longer waits for. @param {Model} model
@@ -131,14 +157,16 @@ function* wishesOf(model, {chosen, server}, exceptions, most) {
   yield* [...queue, '/zookeeper', ...(queue.length ? [] : below('/zookeeper'))];
 }
 
-/** @param {Model} model @param {number} most @param {{chosen?: string, server?: string, unseated?: number[]}} [choice] a znode
- * that is opened, the server whose copy is shown, and the sessions for which there is no room @returns {Row[]} from top to bottom */
-export function rowsOf(model, most, {chosen = '', server = '', unseated = []} = {}) {
+/** @param {Model} model @param {number} most @param {{chosen?: string, server?: string}} [choice] a znode
+ * that is opened, and the server whose copy is shown @returns {Row[]} from top to bottom */
+export function rowsOf(model, most, {chosen = '', server = ''} = {}) {
   const [znodes, exceptions] = [znodesOf(model.tree), exceptionsIn(model, server)];
-  const wishes = [...new Set(wishesOf(model, {chosen, server}, [...exceptions.keys()].slice(0, most), most))];
+  const coming = comingIn(model, server);
+  const wanted = wishesOf(model, {chosen, server}, [...exceptions.keys()].slice(0, most), most);
+  const wishes = [...new Set([...coming.map(({path}) => path), ...wanted])];
+  for (const znode of coming) exceptions.set(znode.path, znode);
   const shown = new Map([['/', 0]]);
   for (const [priority, path] of wishes.entries()) {
-    if (unseated.includes(znodes.get(path)?.owner ?? 0)) continue;
     const missing = lineageOf(path).filter(it => !shown.has(it));
     const needed = shown.size === 1 ? missing.slice(1 - most) : missing;
     if (shown.size + needed.length <= most) for (const it of needed) shown.set(it, priority);

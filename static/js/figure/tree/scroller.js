@@ -6,14 +6,19 @@
 import {h, set} from '../../core/dom.js';
 import {parentOf, serversOf, stateOf} from '../zookeeper-values.js';
 import {browsingOf} from './browsing.js';
-import {frameOf} from './layout.js';
-import {listingOf, rowNumberAt, rowNumberOf} from './listing.js';
+import {mostBeside, scrolledFrame} from './frame.js';
+import {geometryOf, indentOf} from './geometry.js';
+import {middleOf} from './layout.js';
+import {listingOf, rowNumberAt, rowNumberOf, stack} from './listing.js';
 import {Overflow, place} from './overflow.js';
-import {layOutScrolled, placeRow} from './scrolled.js';
+import {nameOfSession} from './model.js';
+import {placesOf, wishesOf} from './places.js';
+import {comingIn} from './rows.js';
 import {describeZnode} from './words.js';
 
 /** @import {Ctx} from '../../types.js' */
-/** @import {Choice, Layout, PlacedRow, Space} from './layout.js' */
+/** @import {Space} from './geometry.js' */
+/** @import {PlacedRow, Scene} from './types.js' */
 /** @import {ListedRow, Listing} from './listing.js' */
 /** @import {Model} from './model.js' */
 
@@ -38,7 +43,9 @@ export class Scroller {
     /** @type {Map<string, HTMLElement>} */ this.items = new Map();
     /** The widths of the znodes' buttons. @type {Record<string, number>} */ this.buttons = {};
     /** The paths that were last brought into view. @type {string[]|null} */ this.brought = null;
-    this.frame = frameOf({width: 0, height: 0, em: 16});
+    this.geometry = geometryOf({width: 0, height: 0, em: 16});
+    /** @type {import('./places.js').Places} */ this.places = {beside: new Map(), bench: []};
+    /** What the rows' heights were made from. */ this.heights = '';
     this.scrollTop = 0;
     this.aiming = 0;
     this.removal = new AbortController();
@@ -121,30 +128,58 @@ export class Scroller {
     return [this.scrollTop, browsing.folds.changes, isBrought || browsing.wanted, browsing.pinned, this.buttons];
   }
 
-  /** @param {Model} model @param {Space} space @param {Choice} choice @returns {Layout} */
-  layOut(model, space, choice) {
-    const frame = (this.frame = frameOf({...space, scrolls: true}));
-    this.list(model, choice);
+  /** @param {Scene} scene @param {Space} space */
+  frameOf(scene, space) {
+    const {model, cast} = scene;
+    const before = this.listing;
+    const geometry = (this.geometry = geometryOf({...space, scrolls: true}, cast));
+    this.list(scene);
+    const {numbers} = this.listing;
+    this.places = placesOf(
+      wishesOf(model, {...scene, homes: cast.homes}),
+      path => numbers.has(path),
+      mostBeside(geometry),
+    );
+    const heights = JSON.stringify([
+      geometry,
+      ...[...this.places.beside].map(([path, {length}]) => path + length).sort(),
+    ]);
+    if (heights !== this.heights || before !== this.listing) this.measure(before);
+    this.heights = heights;
     if (this.brought !== this.browsing.wanted) this.bring((this.brought = this.browsing.wanted));
-    const layout = layOutScrolled(model, frame, this, {...choice, pinned: this.browsing.pinned});
-    this.drawItems(model, layout.rows);
-    this.overflow.draw(model, layout);
-    return layout;
+    const frame = scrolledFrame({...scene, buttons: this.buttons}, geometry, this);
+    this.drawItems(
+      model,
+      frame.layout.rows.filter(({state}) => state !== 'coming'),
+    );
+    this.overflow.draw(model, frame.layout);
+    return frame;
   }
 
-  /** Lists the rows again if they may have changed. Those in view keep their places. @param {Model} model @param {Choice} choice */
-  list(model, {server = '', notesOf = () => []}) {
+  /** Lists the rows again if they may have changed. @param {Scene} scene */
+  list({model, server = '', notesOf}) {
     const {view, tree, recent, watches} = model;
-    const {folds, anchor} = this.browsing;
-    const {treeX, top, right, bottom, em, rowEm} = this.frame;
+    const {folds} = this.browsing;
     const copies = serversOf(view).map(id => stateOf(view, id).lastProcessed);
-    const settings = [folds.changes, server, copies, this.ctx.i18n.lang(), top, right, bottom, em].join();
-    const sources = [tree, recent, watches, settings];
+    const coming = comingIn(model, server).map(({path}) => path);
+    const sources = [
+      tree,
+      recent,
+      watches,
+      folds,
+      [folds.changes, server, copies, coming, this.ctx.i18n.lang()].join(),
+    ];
     if (sources.every((it, i) => it === this.sources[i])) return;
-    const before = this.listing;
-    const listing = listingOf(model, folds, server, notesOf, rowEm);
-    Object.assign(this, {sources, listing, brought: null});
-    place(this.el, {left: treeX - 0.5 * em, top, width: right - treeX + 0.5 * em - 2, height: bottom - top});
+    Object.assign(this, {sources, listing: listingOf(model, folds, server, notesOf)});
+  }
+
+  /** Gives the rows their heights. Those in view keep their places. @param {Listing} before */
+  measure(before) {
+    const {anchor} = this.browsing;
+    const {left, top, right, bottom, em} = this.geometry;
+    const listing = stack(this.listing, this.places, this.geometry);
+    this.brought = null;
+    place(this.el, {left: left - 0.5 * em, top, width: right - left + 0.5 * em, height: bottom - top});
     const start = rowNumberOf(before, anchor.path);
     const kept = before.rows.find(({path}, i) => i >= start && listing.numbers.has(path));
     const offset = anchor.offset - (kept ? kept.top - before.rows[start].top : 0);
@@ -156,7 +191,7 @@ export class Scroller {
 
   noteScroll() {
     this.scrollTop = this.el.scrollTop;
-    const scrolled = this.scrollTop / this.frame.em;
+    const scrolled = this.scrollTop / this.geometry.em;
     const {path, top} = this.listing.rows[rowNumberAt(this.listing, scrolled)];
     this.browsing.anchor = {path, offset: scrolled - top};
   }
@@ -164,8 +199,8 @@ export class Scroller {
   /** Scrolls if one of these rows is out of sight: as little as shows them, with their neighbours where those fit.
    * @param {string[]} paths the most important last */
   bring(paths) {
-    const {listing, frame, el} = this;
-    const [now, room] = [this.scrollTop / frame.em, (frame.bottom - frame.top) / frame.em];
+    const {listing, geometry, el} = this;
+    const [now, room] = [this.scrollTop / geometry.em, (geometry.bottom - geometry.top) / geometry.em];
     const including = (/** @type {number} */ top, /** @type {ListedRow|undefined} */ row) =>
       row ? Math.min(row.top, Math.max(top, row.top + row.height + SLACK_EM - room)) : top;
     const numbers = paths.flatMap(path => listing.numbers.get(path) ?? []);
@@ -175,20 +210,25 @@ export class Scroller {
     const top = [...beside(3), ...parents, ...beside(-1), ...beside(0)].reduce(including, now); // the last counts most
     const glides =
       !this.browsing.isHeld && Math.abs(top - now) < 3 * room && !matchMedia('(prefers-reduced-motion)').matches;
-    el.scrollTo({top: top * frame.em, behavior: glides ? 'smooth' : 'auto'});
+    el.scrollTo({top: top * geometry.em, behavior: glides ? 'smooth' : 'auto'});
     this.noteScroll();
   }
 
   /** The selected row has an item even while it is out of sight, because the focus is there.
-   * @param {Model} model @param {(ListedRow & PlacedRow)[]} inView */
+   * @param {Model} model @param {PlacedRow[]} inView */
   drawItems(model, inView) {
-    const {listing, content, items: old} = this;
+    const {listing, content, geometry, items: old} = this;
     const active = listing.rows[rowNumberOf(listing, this.selected)];
+    const client = active.owner ? nameOfSession(model, active.owner) : '';
+    const outOfSight = () => ({
+      ...{...active, x: indentOf(geometry, active.depth), y: middleOf(geometry, this.scrollTop, active)},
+      ...{width: geometry.em, button: 0, said: describeZnode(model, {...active, client}, this.ctx.i18n)},
+    });
     const rows = inView.some(({path}) => path === active.path)
       ? inView
-      : [...inView, placeRow(model, this.frame, this, active)].sort((a, b) => a.top - b.top);
+      : [...inView, outOfSight()].sort((a, b) => a.top - b.top);
     const make = () => h('div', {class: 'zt-item', role: 'treeitem'}, [h('span', {class: 'zt-fold'})]);
-    this.items = new Map(rows.map(row => [row.path, this.fill(old.get(row.path) ?? make(), model, row)]));
+    this.items = new Map(rows.map(row => [row.path, this.fill(old.get(row.path) ?? make(), row)]));
     for (const [path, item] of old) if (!this.items.has(path)) item.remove();
     for (const [i, item] of [...this.items.values()].entries()) {
       if (content.children[i] !== item) content.insertBefore(item, content.children[i] ?? null);
@@ -197,13 +237,13 @@ export class Scroller {
     set(this.el, {'aria-label': this.ctx.i18n.t('stage.tab.znodes'), 'aria-activedescendant': idOf(active.path)});
   }
 
-  /** @param {HTMLElement} item @param {Model} model @param {ListedRow & PlacedRow} row */
-  fill(item, model, row) {
-    const {treeX, top, em, rowEm} = this.frame;
-    const {path, x, y, width, button = 0} = row;
-    const height = rowEm * em;
+  /** @param {HTMLElement} item @param {ListedRow & Pick<PlacedRow, 'x'|'y'|'width'|'button'|'said'>} row */
+  fill(item, row) {
+    const {left, top, em, body, pill} = this.geometry;
+    const {path, x, y, width, button} = row;
+    const height = Math.min(row.firstEm * em, (row.owner ? pill : body) + 0.5 * em);
     place(item, {
-      left: x - treeX + 0.5 * em,
+      left: x - left + 0.5 * em,
       top: y - top + this.scrollTop - height / 2,
       width: width - button,
       height,
@@ -211,7 +251,7 @@ export class Scroller {
     if (row.isOpen === undefined) item.removeAttribute('aria-expanded');
     else item.setAttribute('aria-expanded', String(row.isOpen));
     set(item, {
-      ...{id: idOf(path), title: path, 'data-path': path, 'aria-label': describeZnode(model, row, this.ctx.i18n)},
+      ...{id: idOf(path), title: path, 'data-path': path, 'aria-label': row.said},
       ...{'aria-level': row.depth + 1, 'aria-posinset': row.place, 'aria-setsize': row.siblings},
       'aria-selected': path === this.selected,
     });
@@ -242,10 +282,10 @@ export class Scroller {
 
   /** @param {KeyboardEvent} e */
   key(e) {
-    const {listing, frame} = this;
+    const {listing, geometry} = this;
     const at = rowNumberOf(listing, this.selected);
     const row = listing.rows[at];
-    const page = (frame.bottom - frame.top) / frame.em - frame.rowEm;
+    const page = (geometry.bottom - geometry.top) / geometry.em - geometry.rowEm;
     const go = (/** @type {number} */ to) => this.select((listing.rows[to] ?? row).path);
     /** @type {Record<string, () => unknown>} */
     const keys = {

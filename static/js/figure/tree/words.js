@@ -5,6 +5,7 @@ import {hex, serversOf} from '../zookeeper-values.js';
 import {leaderIn, servingIn, timeLeft, knowledgeOf} from './ensemble.js';
 import {clientIn} from './facts.js';
 import {copyOf, nameOfSession} from './model.js';
+import {indexOf} from './rows.js';
 import {dataText, shortPath, elided} from './spelling.js';
 import {isServersOwn, shownData, znodesOf} from './znodes.js';
 
@@ -37,6 +38,7 @@ export function notesIn(model, {t}, {server, fields = [], comparesAll}) {
     .map(id => ({id, znodes: znodesOf(copyOf(model, id))}));
   return row => {
     const {path, state} = row;
+    if (state === 'coming') return [];
     if (state && state !== 'deleted') return [t(`tree.znode.${state}`, {who: [server]})];
     const hasVersion = recent.some(({kind, paths}) => kind === 'refused.version' && paths[0] === path);
     const versions = hasVersion || fields.includes('version') ? ['dataVersion', row.creates && 'cversion'] : [];
@@ -67,6 +69,13 @@ function knownBy(state, t) {
   return [...change, t('tree.belief.setting', {value})].find(it => textWidth(it, 1) <= LABEL_EM) ?? value;
 }
 
+/** The owner of a znode that a session watches, or ''. @param {Model} model @param {number} session */
+function ownerAhead(model, session) {
+  const znodes = znodesOf(model.tree);
+  const owners = model.watches.flatMap(it => (it.session === session && znodes.get(it.path)?.owner) || []);
+  return owners.length ? nameOfSession(model, owners[0]) : '';
+}
+
 /** What a client believes, and how its session stands. @param {Model} model @param {Client} client @param {number} time
  * @param {I18n} i18n @param {boolean} namesServer @returns {[belief: string, session: string]} */
 export function labelsOf(
@@ -79,9 +88,11 @@ export function labelsOf(
   const {view, tree, partialSince} = model;
   const known = machine && status !== 'crashed' ? knownBy(clientIn(model, machine), t) : '';
   const where = place && {...place, parent: place.parent.replace(/^.+\//s, '…/')};
-  const hasNoZnode = () => !partialSince && ![...znodesOf(tree).values()].some(({owner}) => owner === session);
+  const hasNoZnode = () => !partialSince && !indexOf(znodesOf(tree)).bySession.has(session);
   const isMistaken = ['lock', 'master'].includes(belief) && (phase === 'expired' || hasNoZnode());
-  const believed = belief ? t(`tree.belief.${belief}${isMistaken ? '.wrongly' : ''}`, where) : known;
+  const ahead = belief === 'waits' && ownerAhead(model, session);
+  const claim = () => t(`tree.belief.${belief}${isMistaken ? '.wrongly' : ''}`, where);
+  const believed = ahead ? t('tree.belief.waits.for', {who: ahead}) : belief ? claim() : known;
   if (!phase && view.network.slow?.some(link => link.includes(name) && link.includes(server)))
     return [believed, t('tree.session.slow')];
   if (!phase) return [believed, namesServer ? t('tree.session.at', {server}) : ''];
@@ -94,7 +105,7 @@ export function labelsOf(
   ];
 }
 
-/** @param {Model} model @param {import('./layout.js').PlacedRow} row @param {I18n} i18n */
+/** @param {Model} model @param {Row & {client: string, notes: string[]}} row @param {I18n} i18n */
 export function describeZnode(model, row, {t, comma}) {
   const {path, client, state, folded, notes} = row;
   const data = shownData(row);
@@ -128,18 +139,17 @@ export function describeClient(model, client, i18n) {
     .join(comma);
 }
 
-/** The clients that are not drawn: their names if these fit, as a sentence may mention them, or else their number.
- * @param {import('./layout.js').Layout} layout @param {I18n} i18n */
-export function describeUnseated({moreClients, em, labelWidth}, {t}) {
-  const names = `+ ${moreClients.join(', ')}`;
-  return textWidth(names, em) <= labelWidth ? names : t('tree.clients.more', {count: moreClients.length});
-}
-
 /** Whether a client can talk to no server that serves, because of cuts. @param {Model} model @param {string} machine */
 export function isCutOff({view}, machine) {
   const ends = view.network.cut.filter(link => link.includes(machine)).flat();
   return ends.length > 0 && servingIn(view).every(id => ends.includes(id));
 }
+
+/** @type {Record<string, string|undefined>} */
+const PENDING_STATUS = {crash: 'crashed', restart: 'up'};
+
+/** The status that a command will give a machine, if one is on its way. @param {import('./types.js').Scene} scene @param {string} id */
+export const statusOf = ({pendingOf}, id) => PENDING_STATUS[pendingOf?.(id) ?? ''];
 
 /** One of crashed, paused, leads, serves and looks. @param {Model} model @param {string} id */
 export function standingOf({view}, id) {

@@ -4,7 +4,6 @@ import {html, render} from '../../../vendor/lit-html/lit-html.js';
 import {announce} from '../../core/announcer.js';
 import {whileVisible} from '../../room/panels/visible.js';
 import {mountInset} from '../../figure/tree/inset.js';
-import {usualHue} from '../../figure/tree/hues.js';
 import {clientsOf} from '../../figure/zookeeper-values.js';
 import {namesOf} from '../../figure/stage/direction.js';
 import {followButton} from './journey.js';
@@ -125,7 +124,7 @@ function terminalFigure(ctx, client, clients, {output: all, isActive}) {
   // Whoever has printed keeps its screen, so that the others stay in their places.
   const isSilent = !(state.output.some(isPrinted) || state.lines.length || areAllEmpty);
   const shown = (/** @type {string} */ text) => (direction ? under(text, name) : text);
-  return html`<section class="lt-client lt-${phase} ${isSilent ? 'lt-silent' : ''} ${isActive ? '' : 'lt-idle'}"><h3><span class="word ${(ctx.lens.hueOf ?? usualHue)(name)}">${name}</span>
+  return html`<section class="lt-client lt-${phase} ${isSilent ? 'lt-silent' : ''} ${isActive ? '' : 'lt-idle'}"><h3><span class="word client">${name}</span>
       <span class=${saysPhase ? 'z-lag' : 'hidden'}>${t(`zk.phase.${phase}`, {server})}</span></h3>
     <div class="z-screen" tabindex="0" role="group" aria-label=${name}>${output.map((/** @type {any} */ line) => html`<div class=${kind(line)}>${shown(line.text)}</div>`)}${state.lines.map((/** @type {string} */ line) => html`<div class="z-waits">… ${line}</div>`)}</div></section>`;
 }

@@ -32,7 +32,7 @@ async function treeAt(ctx, seq, label) {
   const drawing = new Drawing(h('div'), ctx);
   const view = ctx.store.viewAt(seq);
   drawing.draw({view, time: view?.time ?? 0, playing: false}, TREE_SPACE);
-  set(drawing.svg, {class: 'zt-svg lt-still', role: 'img', 'aria-label': label});
+  set(drawing.svg, {class: 'zt-svg ring-picture lt-still', role: 'img', 'aria-label': label});
   return {still: drawing.svg, things: drawing.inWords};
 }
 

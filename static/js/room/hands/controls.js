@@ -119,9 +119,9 @@ class Controls {
 
   /** Shows a hint that messages can be dropped while time is paused. It disappears once the user has marked a fault.
    * @param {Stages['parts'][0]['stage']} stage @param {boolean} isArranging */
-  drawHint({picture}, isArranging) {
+  drawHint({surface}, isArranging) {
     const {layers, showing, i18n} = this.ctx;
-    const isOfUse = layers.isFolded && !this.isOnDesk && !picture && !showing.pair && this.targets.messageCount > 0;
+    const isOfUse = layers.isFolded && !this.isOnDesk && surface && !showing.pair && this.targets.messageCount > 0;
     hide(this.hint, !isOfUse || !isArranging || this.hands.marks.length > 0);
     text(this.hint, i18n.t('hands.hint.lose'));
   }
