@@ -29,7 +29,7 @@ def the_driver_opens_and_closes_ports(page, served):
     expect(page.get_by_role("button", name="Open ports")).to_be_visible()
 
 
-def test_a_real_session_keeps_its_name_and_colour_and_a_copy_says_where_it_is(browser):
+def test_a_real_session_keeps_its_name_and_face_and_a_copy_says_where_it_is(browser):
     with live(speed=0.02) as room, browser.new_page() as page:
         page.goto(f"{room.served.address}/live{TREE}")
         expect(page.locator(".zt-address")).to_contain_text(f"127.0.0.1:{room.served.zookeeper['n1'][1]}")

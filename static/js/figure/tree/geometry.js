@@ -4,7 +4,7 @@ import {clamp} from '../ring/geometry.js';
 
 /** `em` is the size of ordinary type. Beside a ring, the picture `isBare`: it has no servers.
  * @typedef {{width: number, height: number, em: number, isBare?: boolean, scrolls?: boolean}} Space */
-/** How many `rows` have no client, and how many clients have `seats` beside the others. @typedef {{rows: number, seats: number}} Needs */
+/** How many `rows` have no client, and how many clients have `seats` beside the others. @typedef {{rows: number, seats: number, isShort?: boolean}} Needs */
 /** @typedef {ReturnType<typeof geometryOf>} Geometry */
 
 /** The heights of a large row, and of one with a client, in a picture that has `USUAL_ROOM_EM` for them. */
@@ -14,8 +14,8 @@ const ROW_EM = 2.1;
 const [LEAST_ROW_EM, LEAST_ROW_PX] = [1.8, 27];
 /** A narrower picture has its servers above the tree. */
 const SIDE_BY_SIDE_EM = 54;
-/** The width of a lock's znode, in sizes of its type. */
-const NAME_EM = 9.6;
+/** The width of a lock's znode and of a short one, in sizes of their type. */
+const [NAME_EM, SHORT_NAME_EM] = [9.6, 7];
 const MOST_INDENTS = 6;
 
 /** The sizes of a row of servers. A low picture has smaller discs, and a very low one no cells. @param {Space} space */
@@ -57,7 +57,13 @@ export function geometryOf(space, needs = {rows: Infinity, seats: 0}) {
   const hasTwoLines = sizes.isLarge || isNarrow;
   const indent = (isNarrow ? 1.1 : 1.6) * sizes.type;
   const labelWidth = (hasTwoLines ? 8.6 : 14) * sizes.words + 1.2 * sizes.face + 0.5 * em;
-  const faceX = Math.min(left + 2 * indent + NAME_EM * sizes.type + 1.2 * sizes.face + 8 * em, right - labelWidth);
+  const faceX = Math.min(
+    left +
+      (needs.isShort ? indent + SHORT_NAME_EM * sizes.type : 2 * indent + NAME_EM * sizes.type) +
+      1.2 * sizes.face +
+      8 * em,
+    right - labelWidth,
+  );
   return {
     width,
     height,

@@ -40,7 +40,7 @@ function betweenServers(a, b, {isRing, hub}) {
 
 /** From a client to a server. A message to the ring's far side goes through its middle.
  * @param {PlacedFace} face @param {Seat} seat @param {Parts} parts @param {number} shift keeps the way back apart */
-function toServer(face, seat, {isRing, hub, hasSide, seats, faces, em, right, side}, shift) {
+function toServer(face, seat, {isRing, hub, hasSide, seats, faces, em, top, right, side}, shift) {
   const start = face.home
     ? {x: face.words.right + 0.5 * em, y: face.y + shift}
     : {x: face.x + shift, y: face.y - RIM * face.r - 3};
@@ -51,12 +51,9 @@ function toServer(face, seat, {isRing, hub, hasSide, seats, faces, em, right, si
     const labels = faces.filter(it => it.home && it.y <= face.y).map(it => it.words.right);
     const lane = Math.min(right + 0.1 * em, Math.max(...labels) + 2.5 * em + shift);
     if (hasSide || end.x > lane) return curve([start, {x: end.x, y: start.y}, end]);
-    const y = seat.shelf.bottom + 1.5 * em + shift;
+    const y = top + 1.1 * em + shift;
     if (y > start.y - em) return curve([start, {x: end.x, y: start.y}, end]);
-    return withRoundCorners(
-      [start, {x: lane, y: start.y}, {x: lane, y}, {x: end.x, y}, {...end, y: seat.shelf.bottom + 3}],
-      1.6 * em,
-    );
+    return withRoundCorners([start, {x: lane, y: start.y}, {x: lane, y}, {x: end.x, y}, end], 1.6 * em);
   }
   const middle = {x: hub.x, y: hub.y + shift};
   if (!face.home)
@@ -89,7 +86,14 @@ export function placeWires(wires, parts) {
   return wires.flatMap(wire => {
     const {from, to, words, isTold} = wire;
     const isBack = from in seats;
-    if (isBack && to in seats) return {...wire, route: betweenServers(seats[from], seats[to], parts), chip: null};
+    if (isBack && to in seats) {
+      const route = betweenServers(seats[from], seats[to], parts);
+      const chip = along(route, 0.5);
+      const {width: w, height: h} = chipSize(words, size);
+      const fits = words && chip.y > h / 2 && !taken.some(box => overlaps(box, boxAround(chip, w, h)));
+      if (fits) taken.push(boxAround(chip, w, h));
+      return {...wire, route, chip: fits ? chip : null};
+    }
     const face = faces.findLast(({name, status}) => name === (isBack ? to : from) && status !== 'crashed');
     const seat = seats[isBack ? from : to];
     if (!face || !seat) return [];

@@ -16,6 +16,7 @@ const TOLD = 'beat.tree.';
 export const doServersMatter = ({view, recent}) =>
   servingIn(view).length < serversOf(view).length ||
   view.network.cut.length > 0 ||
+  Boolean(view.network.slow?.length) ||
   recent.some(({params}) => params.server || params.servers);
 
 /** @param {Ctx} ctx @param {Model} model @param {Pick<Shown, 'time'|'playing'>} shown

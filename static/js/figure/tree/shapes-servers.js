@@ -60,16 +60,16 @@ export const serverShapes = (shot, layout, {hasSwitches}) =>
 /** @param {Majority} majority @param {Layout} layout @returns {Shape[]} */
 function majorityWords({members, count, words}, {seats, isRing, em, taken, wires, hub, sizes, width}) {
   const middle = centroid(members.map(id => seats[id]));
+  const arrows = wires.flatMap(({isTold, route}) => (isTold ? sampled(route, em) : [])).map(it => boxAround(it, 4));
   if (!isRing) {
     const line = `${count} ${words}`;
     const half = widthOf(line, em, BOLD) / 2 + 2;
     const y = seats[members[0]].role.y + 0.15 * em;
     const xs = [middle.x, ...members.map(id => seats[id].x)].map(x => clamp(x, half, width - half));
-    const x = xs.find(x => !taken.some(box => overlaps(box, boxAround({x, y}, 2 * half, 0.6 * em))));
+    const x = xs.find(x => ![...taken, ...arrows].some(box => overlaps(box, boxAround({x, y}, 2 * half, 0.9 * em))));
     return x && sizes.cellHeight ? [textShape(line, {x, y, size: em, tone: 'good', weight: BOLD})] : [];
   }
   const w = Math.max(widthOf(count, 1.4 * em, BOLD), widthOf(words, 1.1 * em));
-  const arrows = wires.flatMap(({isTold, route}) => (isTold ? sampled(route, em) : [])).map(it => boxAround(it, 4));
   const isFree = (/** @type {typeof hub} */ it) =>
     ![...taken, ...arrows].some(box => overlaps(box, boxAround(it, w + 4, 2.6 * em)));
   const {x, y} = [...around(centroid([middle, hub]), 0.5 * em, 12)].find(isFree) ?? hub;

@@ -23,6 +23,7 @@ function arrowhead(route, tone) {
 /** @param {PlacedWire} wire @param {Layout} layout @returns {(Shape|null)[]} */
 function lineOf({kind, route, tone, from}, {taken, seats, em}) {
   const path = pathBehind(route, taken);
+  if (kind === 'slow') return [stroke(path, tone, 2, {'stroke-dasharray': '1 6'})];
   if (kind !== 'broken') return [stroke(path, tone, 2), arrowhead(route, tone)];
   const places = (from in seats ? [0.5] : [BREAKS_AT, 0.7, 0.6, 0.5, 0.9]).map(it => along(route, it));
   const isFree = (/** @type {Point} */ {x, y}) =>

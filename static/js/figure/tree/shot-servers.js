@@ -24,11 +24,18 @@ function zxidCell({model: {view}}, id, {fact, isFresh}) {
   return isFresh && fact?.write?.zxid === zxid ? {...cell, look: 'solid', tone: 'stake'} : {...cell, look: 'pale'};
 }
 
-/** The latest value is orange. @param {Scene} scene @param {string} id @returns {Cell} */
-function valueCell({model, cast: {stake}}, id) {
+/** The latest value is orange. While the sentence is about its write, a server that has only stored it shows it dashed.
+ * @param {Scene} scene @param {string} id @param {Subject} subject @returns {Cell} */
+function valueCell({model, cast: {stake}}, id, {fact, isFresh}) {
   const [own, latest] = [copyOf(model, id), model.tree].map(tree => znodesOf(tree).get(stake));
-  const cell = {key: 'value', text: own ? dataText(shownData(own)).replace(/^“(.+)”$/s, '$1') : '–'};
-  return own && own.mzxid === latest?.mzxid ? {...cell, look: 'solid', tone: 'stake'} : {...cell, look: 'pale'};
+  const cellOf = (/** @type {typeof own} */ znode) => ({
+    key: 'value',
+    text: znode ? dataText(shownData(znode)).replace(/^“(.+)”$/s, '$1') : '–',
+  });
+  if (own && own.mzxid === latest?.mzxid) return {...cellOf(own), look: 'solid', tone: 'stake'};
+  const hasStored =
+    latest && isFresh && fact?.write?.zxid === latest.mzxid && lastLogged(stateOf(model.view, id)) >= latest.mzxid;
+  return hasStored ? {...cellOf(latest), look: 'dashed', tone: 'stake'} : {...cellOf(own), look: 'pale'};
 }
 
 /** What the leader does about a session: it ends one, or counts the one that has least time left. @param {Scene} scene @param {Subject} subject */
@@ -50,7 +57,7 @@ export function serversIn(scene, subject) {
     const pending = statusOf(scene, id)?.replace('up', 'looks');
     const standing = pending ?? standingOf(model, id).replace('leads', hidden.includes('roles') ? 'serves' : 'leads');
     const status = standing === 'crashed' || standing === 'paused' ? standing : 'up';
-    const cell = cast.stake ? valueCell(scene, id) : zxidCell(scene, id, subject);
+    const cell = cast.stake ? valueCell(scene, id, subject) : zxidCell(scene, id, subject);
     const lags = cast.stake ? cell.look === 'pale' : stateOf(model.view, id).lastProcessed < model.tree.zxid;
     const isBehind = status === 'up' && lags && stale.includes(id) && !isUnconcluded;
     const ofSession = standing === 'leads' ? counted : '';

@@ -82,12 +82,20 @@ function cutLinks({model: {view}, network = view.network}, parted) {
   return [...once.values()].map(([from, to]) => wire('broken', from, to, {tone: 'bad'}));
 }
 
+/** @param {Scene} scene */
+function slowLinks({model: {view}, i18n, network = view.network}) {
+  const ids = serversOf(view);
+  const links = (network.slow ?? []).filter(([from, to]) => ids.includes(from) && ids.includes(to));
+  const once = [...new Map(links.map(([from, to]) => [`${[from, to].sort()}`, [from, to]])).values()];
+  return once.slice(0, MOST_ARROWS).map(([from, to]) => wire('slow', from, to, {words: i18n.t('tree.wire.slow')}));
+}
+
 /** @param {Scene} scene @param {Subject} subject @param {import('./watchers.js').ShownWatch[]} watches
  * @param {Shot['parted']} parted @returns {Wire[]} */
 export function wiresOf(scene, subject, watches, parted) {
   const {model, hidden = []} = scene;
   const {messages} = model.view;
-  const links = [...cutLinks(scene, parted), ...connectionsOf(scene, subject)];
+  const links = [...cutLinks(scene, parted), ...slowLinks(scene), ...connectionsOf(scene, subject)];
   if (hidden.includes('messages')) return links;
   const notices = watches.flatMap(({name, fired}) => (fired?.notice ? {name, ...fired.notice} : []));
   const isNotifying = subject.isFresh && /notified|^closed|^deleted/.test(subject.kind);

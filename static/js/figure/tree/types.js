@@ -58,7 +58,7 @@
 
 /** A message, or a link that carries none. `from` and `to` are servers, or the names of clients. One that `isTold` is drawn
  * whole, and any other only while it flies.
- * @typedef {{kind: 'request'|'hop'|'reply'|'notice'|'connect'|'broken'|'work', from: string, to: string, message: number,
+ * @typedef {{kind: 'request'|'hop'|'reply'|'notice'|'connect'|'broken'|'slow'|'work', from: string, to: string, message: number,
  *   words: string, tone: Tone|'node', isTold: boolean}} Wire */
 
 /**
