@@ -29,7 +29,7 @@ def the_driver_opens_and_closes_ports(page, served):
     expect(page.get_by_role("button", name="Open ports")).to_be_visible()
 
 
-def test_a_real_session_keeps_its_name_and_face_and_a_copy_says_where_it_is(browser):
+def test_a_real_session_keeps_its_name_and_a_copy_says_where_it_is(browser):
     with live(speed=0.02) as room, browser.new_page() as page:
         page.goto(f"{room.served.address}/live{TREE}")
         expect(page.locator(".zt-address")).to_contain_text(f"127.0.0.1:{room.served.zookeeper['n1'][1]}")
@@ -37,14 +37,14 @@ def test_a_real_session_keeps_its_name_and_face_and_a_copy_says_where_it_is(brow
         client.create("/mine", ephemeral=True)
         [name] = room.machines()
         disc = page.locator(".zt-client", has=page.get_by_text(name, exact=True))
-        colour = disc.get_attribute("class")
+        expect(disc).to_be_visible()
         room.do("crash n1", "crash n2", "crash n3")
         eventually(lambda: not client.connected)
         room.do("restart n1", "restart n2", "restart n3")
         eventually(lambda: client.connected)
         assert re.fullmatch(f"{name}[a-z]+", room.machines()[-1])
         page.reload()
-        expect(disc).to_have_attribute("class", colour)
+        expect(disc).to_be_visible()
         expect(row(page, "/mine")).to_have_accessible_name(re.compile(f"owned by {name}$"))
         page.locator(".zt-copy").select_option("n2")
         take_fresh_copy(page)

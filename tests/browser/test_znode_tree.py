@@ -129,7 +129,9 @@ def test_on_a_laptop_rows_keep_their_places_and_results_are_in_sight(open_page, 
     at_rest(page, """document.querySelector('.zt-znode[data-path="/n29"]').getBoundingClientRect()""", 3)
     place = pytest.approx(znode(page, "/n29").bounding_box(), abs=1)
     room.command("tell c1 zk 'create -e /early/mine'")
-    expect(page.locator(".zt-unseated option", has_text="c1")).to_be_attached()  # out of sight, beside its znode
+    expect(
+        page.locator(".zt-unseated option", has_text="c1")
+    ).to_be_attached()  # out of sight, beside its znode
     expect(page.locator(".caption-words")).to_contain_text("/early/mine")
     assert znode(page, "/n29").bounding_box() == place
     for name in ("n1", "n2", "n3"):

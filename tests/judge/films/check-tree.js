@@ -57,7 +57,7 @@ const CHECKS = {
   *words({shapes, layout}, {phase}) {
     // overlaps.js takes a ring's client for one face, but here a client has words too.
     const all = JSON.parse(JSON.stringify(shapes).replaceAll('"zt-client"', '""').replaceAll('"zt-body"', '"plate"'));
-    const standing = all.filter(([, attributes]) => attributes.class !== 'zt-wire');
+    const standing = all.filter(([, attributes]) => !attributes['data-wire']);
     if (phase === 'rests') for (const {fault, words} of overlapsIn(standing, layout.width, layout.height)) yield `“${words}”: ${fault}`;
   },
 };

@@ -91,8 +91,9 @@ export const clientShapes = ({faces}, {hasSwitches, isOnStage}) =>
   faces.map(face => {
     const {key, name, machine, status, phase, mood, r} = face;
     const attributes = {
+      class: 'zt-client',
       ...named(key, face.said, hasSwitches && machine),
-      ...{class: 'zt-client', transform: transform(face), 'data-status': status, 'data-phase': phase},
+      ...{transform: transform(face), 'data-status': status, 'data-phase': phase},
       ...{'data-mood': mood, 'data-marked': face.isMarked},
       ...(machine ? {[isOnStage ? 'data-node' : 'data-machine']: machine} : null),
     };
@@ -102,10 +103,10 @@ export const clientShapes = ({faces}, {hasSwitches, isOnStage}) =>
       group({key: mood, transform: transform({x: 0, y: 0.05 * r}, (0.86 * r) / HEAD_RADIUS)}, [
         fromSketch(head(name, mood), status === 'crashed'),
       ]),
-      group({key: 'rim', class: 'zt-rim'}, [rimOf(face)]),
+      group({key: 'rim'}, [rimOf(face)]),
       group({key: 'cut'}, [face.isCutOff ? circle(RIM * r + 4.5, 'zt-cut') : null]),
       group({key: `fault ${status}`}, [faultOf(face)]),
-      group({key: 'label'}, labelOf(face)),
+      group({key: 'label', 'aria-hidden': 'true'}, labelOf(face)),
     ]);
   });
 

@@ -59,7 +59,7 @@ export const wireShapes = (layout, messages, time) => [
   ...layout.wires.map(wire => {
     const {kind, from, to, message, isTold} = wire;
     const reached = message in messages ? share(messages[message], time) : 0;
-    return group({key: `${kind} ${from} ${to} ${message}`, class: 'zt-wire', 'data-kind': kind}, [
+    return group({key: `${kind} ${from} ${to} ${message}`, 'data-wire': kind}, [
       group({}, isTold ? lineOf(wire, layout) : []),
       group({}, reached ? dotOf(wire, reached, layout) : []),
     ]);
