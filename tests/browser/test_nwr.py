@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 from tests.browser.pages import barriers, check_looks, dress
 from tests.browser.sizes import LAPTOP, PHONE, PHONES, PROJECTOR, WIDE
 from tests.people.controls import skip_to_result
-from tests.people.stages import playground, write_on_playground
+from tests.people.stages import playground, read_on_playground, write_on_playground
 
 READER = ".row-client.r"
 COMPUTED = '#q-curves[data-trials="100000"]'
@@ -36,10 +36,10 @@ def drag(page, side, node):
 
 
 def controls_fit_a_thumb_and_keep_apart(page):
-    boxes = page.locator(".playground button, .pg-handle").evaluate_all(
+    boxes = page.locator(".pg-stepper button, .pg-reads > summary, .pg-handle").evaluate_all(
         "all => all.map(it => it.getBoundingClientRect().toJSON())"
     )
-    assert len(boxes) == 20
+    assert len(boxes) == 9
     assert min(it["height"] for it in boxes) >= 44
     assert min(it["width"] for it in boxes) >= 38
     for a, b in combinations(boxes, 2):
@@ -55,35 +55,35 @@ def test_a_drag_finds_a_stale_read_and_a_larger_r_leaves_none(open_page, served)
         controls_fit_a_thumb_and_keep_apart(page)
     dress(page, LAPTOP)
     drag(page, "w", "n5")
-    expect(page.locator(".row-request.w .row-aim[data-to=n5]")).to_be_attached()
+    expect(page.locator(".row-request.w .aimed")).to_have_attribute("data-tabs", "n4 n5")
     write_on_playground(page)
     expect(page.locator(".row-server .row-value")).to_have_text(["0", "0", "0", "42", "42"])
-    expect(page.locator(".row-late")).to_have_text(["42 late"] * 3)
+    expect(page.locator(".row-late")).to_have_text(["42 is late"] * 3)
     expect(page.locator(".pg-strip .stale")).to_have_count(3)
     drag(page, "r", "n1")
     expect(page.locator(READER)).to_contain_text("?")
     skip_to_result(page)
     expect(page.locator(READER)).to_contain_text("got 0: stale")
     page.get_by_role("button", name="Raise R").dblclick()
-    expect(page.locator(".row-formula")).to_have_text("W + R > N: 2 + 4 > 5")
-    expect(page.locator(".pg-stepper.r")).to_contain_text("reads with 1 down")
+    expect(page.locator(".row-formula")).to_have_attribute("data-formula", "2 + 4 > 5")
+    expect(page.locator(".pg-reads > summary")).to_have_text("Every read meets this write")
     expect(page.locator(".pg-strip .stale")).to_have_count(0)
-    page.locator("[data-set='n1 n2 n3 n4']").click()
+    read_on_playground(page, "n1 n2 n3 n4")
     expect(page.locator(READER)).to_contain_text("got 42")
     expect(page.locator(".row-overlap")).to_have_count(1)
     assert barriers(page) == []
 
     x, y = middle(page, ".row-late >> nth=2")
-    page.mouse.click(x, y + 22)
+    page.mouse.click(x, y)
     expect(page.get_by_role("button", name="Go on")).to_be_visible()
-    page.mouse.click(x, y + 22)
+    page.mouse.click(x, y)
     page.get_by_role("button", name="Go on").click()
     expect(page.locator(".row-server .row-value")).to_have_text(["0", "0", "42", "42", "42"])
 
 
 def controls_and_answer_are_on_the_first_screen(page):
     page.evaluate("scrollTo(0, 0)")
-    for part in page.locator("#q-first > *").all():
+    for part in page.locator("#q-levels, #q-first > *, .q-chip").all():
         expect(part).to_be_in_viewport(ratio=0.99)
     expect(page.locator("#fit")).not_to_be_in_viewport()
 
@@ -96,11 +96,11 @@ def levels_stay_beside_the_figures(page):
 
 def test_the_calculators_trials_follow_controls_that_stay_in_sight(open_page, served):
     page = open_page("/quorum", ready=False)
-    first, stale = page.locator("#q-first"), page.locator("[data-figure=stale]")
+    first, stale = page.locator("#q-levels"), page.locator("[data-figure=stale]")
     for fold in reversed(page.locator("main details:not([open]) > summary:has(h2)").all()):
         fold.click()
     page.wait_for_selector(COMPUTED)
-    expect(first.locator(".row-formula")).to_have_text("W + R > N: 2 + 2 > 3")
+    expect(first.locator(".row-formula")).to_have_attribute("data-formula", "2 + 2 > 3")
     expect(stale).to_have_text("0 %")
     for size in (PHONE, LAPTOP):
         dress(page, size)
@@ -116,8 +116,8 @@ def test_the_calculators_trials_follow_controls_that_stay_in_sight(open_page, se
     expect(stale).to_contain_text("56.")
 
     first.get_by_role("button", name="Raise N").dblclick()
-    page.locator("[data-node='2']").click()
-    expect(page.locator(".q-node.down")).to_have_count(1)
+    page.locator("[data-node=n2]").click()
+    expect(page.locator(".node.crashed")).to_have_count(1)
     page.wait_for_selector(COMPUTED)
     check_looks(page, (WIDE, "light"), (PROJECTOR, "dark"), (PHONE, "dark"))
 

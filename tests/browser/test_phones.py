@@ -123,7 +123,7 @@ def test_a_tab(open_page, served, name, size, lang):
         read_story(phone)
         if name != "Znodes":
             expect(page.locator(".stage .node:visible")).to_have_count(5)
-            values = page.locator(".stage .row[role=img]" if name == "NWR" else ".stage .shelf")
+            values = page.locator(".stage .shelf")
             expect(values.first).to_be_in_viewport(ratio=0.99)
     phone.expect_no_faults()
 

@@ -32,7 +32,7 @@ test("the playground refuses a link's impossible setting", () => {
     const factsAt = () => ({settings: {n: 3, w: 2, r: 2}});
     const ctx = {playhead: {shown: {view: {}}}, store: {room: {config: {nodes: SERVERS}}}};
     const play = move => (outcome = levels(move().settings));
-    bare(Controls, {playground: {ctx, play, factsAt}, refuse: reason => (outcome = reason)}).followLink();
+    bare(Controls, {playground: {ctx, play, factsAt, refuse: reason => (outcome = reason)}}).followLink();
     return outcome;
   };
   assert.deepEqual(['3,3,3', '3,4,3', '3,3,4', '6,1,1'].map(follow), [[3, 3, 3], 'link', 'link', 'link']);

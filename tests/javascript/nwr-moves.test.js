@@ -5,8 +5,8 @@ import {test} from 'node:test';
 
 import {Scene} from '../../static/js/lenses/shared/scene.js';
 import {commandsFor, deliveries, settingsAfter} from '../../static/js/room/playground/commands.js';
-import {allSets, coordinatorOf, nearestSet} from '../../static/js/room/playground/sets.js';
-import {steppersOf} from '../../static/js/room/playground/stepper.js';
+import {allSets, coordinatorOf, nearestSet} from '../../static/js/figure/row/sets.js';
+import {Formula, survivalOf} from '../../static/js/room/playground/formula.js';
 import {START, fromLink, parseValue, toLink} from '../../static/js/room/quorum/settings.js';
 
 const createElement = () => ({
@@ -26,12 +26,15 @@ globalThis.document = {createElement};
 /** The steps that the six buttons take among five servers, and how many may be down for a write and a read. */
 function stepping(settings) {
   const steps = [];
-  const steppers = steppersOf((name, by) => steps.push(`${name}${by > 0 ? '+' : '-'}`));
+  const {steppers} = new Formula((name, by) => steps.push(`${name}${by > 0 ? '+' : '-'}`));
   for (const stepper of steppers) {
     stepper.draw(settings, 5, (_, {count}) => count);
     for (const button of stepper.buttons) button.click();
   }
-  return [steps.join(' '), ...steppers.slice(1).map(it => it.price.textContent)];
+  return [
+    steps.toSorted((a, b) => 'nwr'.indexOf(a[0]) - 'nwr'.indexOf(b[0])).join(' '),
+    ...survivalOf(settings, 5, (_, {count}) => count),
+  ];
 }
 
 test('N goes from 1 to the number of servers, and W and R from 1 to N; stand-ins allow more crashes', () => {

@@ -104,8 +104,8 @@ test('a stand-in takes a write, the replicas behind the cut miss it, and it is h
     assert.deepEqual(nextTry(factsOf(sloppy, '00aa0', more)), expected);
 });
 
-test('only a begun one among five servers is under way, and a link leads to no larger cluster', () => {
-  const begun = [{}, {isOlder: true}, {isOlder: true, members: SERVERS.slice(1)}];
+test('only a begun one among three or more servers is under way, and a link leads to no larger cluster', () => {
+  const begun = [{}, {isOlder: true}, {isOlder: true, members: SERVERS.slice(3)}];
   assert.deepEqual(
     begun.map(more => isUnderWay(factsOf(failed, '00000', more))),
     [false, true, false],

@@ -5,6 +5,7 @@ import {test} from 'node:test';
 
 import {Facts} from '../../static/js/figure/row/facts.js';
 import {modelOf} from '../../static/js/figure/row/model.js';
+import {verdictOf} from '../../static/js/figure/row/verdict.js';
 import quorum from '../../static/js/lenses/quorum.js';
 import {board, operations} from '../../static/js/lenses/quorum/board.js';
 import {prediction} from '../../static/js/lenses/quorum/predictions.js';
@@ -198,11 +199,11 @@ test('the row shows each copy, both requests, and where they overlap', () => {
     model.servers.map(it => `${it.value} ${it.version} ${it.tone}`),
     ['new v2 new', 'new v2 new', 'old v1 old'],
   );
-  assert.deepEqual(clients(model), ['c1 0 put.ok first new', 'c2 2 get.ok first read']);
+  assert.deepEqual(clients(model), ['c1 0 put.ok confirmed new', 'c2 2 get.ok first read']);
   assert.deepEqual([model.overlap, model.formula], [['n2'], {n: 3, w: 2, r: 2, note: ''}]);
   const siblings = row([WRITE], [], [NEW, RIVAL, null]).servers;
   assert.deepEqual(
-    siblings.map(it => `${it.value} ${it.version} ${it.tone}`),
+    siblings.map(it => `${it.value} ${it.version}${it.note} ${it.tone}`),
     ['new quorum.row.sibling new', 'rival quorum.row.sibling rival', '∅  old'],
   );
 });
@@ -229,6 +230,35 @@ test('where W + R > N promises nothing, the formula says why', () => {
   assert.deepEqual([note({outcome: 'failed'}), note({outcome: 'failed'}, {r: 1})], ['failed', '']);
   assert.deepEqual([note({}, {sloppy: true}), note({}, {sloppy: true, r: 1})], ['sloppy', '']);
   assert.equal(note({level: 1}), 'earlier');
+});
+
+test('the verdict counts the reads that miss the write, and promises only what the formula does', () => {
+  const kind = (write, versions, options) =>
+    verdictOf(new Facts(asked(write ? [{...WRITE, ...write}] : [], [], versions, options)), keysOnly).kind;
+  const [some, all] = [
+    [NEW, NEW, OLD],
+    [NEW, NEW, NEW],
+  ];
+  for (const [write, versions, options, expected] of [
+    [{}, some, {}, 'meets'],
+    [{}, some, {r: 1}, 'misses'],
+    [{}, all, {r: 1}, 'may-miss'],
+    [{level: 1, quorum: ['n1']}, [NEW, OLD, OLD], {}, 'misses'],
+    [{level: 1, quorum: ['n1']}, all, {}, 'none-now'],
+    [{outcome: 'failed', quorum: ['n1']}, [NEW, OLD, OLD], {}, 'failed'],
+    [{}, some, {sloppy: true}, 'sloppy'],
+    [null, [OLD, OLD, OLD], {}, 'will-meet'],
+  ])
+    assert.equal(kind(write, versions, options), expected, JSON.stringify([write, options]));
+});
+
+test('a failed write is dashed, and has an empty tab for each answer that it lacks', () => {
+  const {servers, clients} = row([{...WRITE, outcome: 'failed', quorum: ['n1']}], [], [NEW, OLD, OLD]);
+  assert.deepEqual(
+    servers.map(it => it.cells[0].look),
+    ['dashed', 'pale', 'pale'],
+  );
+  assert.deepEqual([clients[0].request.state, clients[0].request.missing], ['failed', ['n2']]);
 });
 
 test('a key is missable while R replicas lack a confirmed write', () => {

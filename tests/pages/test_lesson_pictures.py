@@ -85,8 +85,8 @@ def test_a_client_in_a_corner_leaves_room_for_a_role(open_page):
 
 def test_a_failed_write_is_not_counted_against_a_later_w(open_page):
     page = lesson(open_page, "/lessons/pigeons#stale", size=TALL_LAPTOP)
-    expect(page.locator(".row-client.w")).to_contain_text("first 1 to answer")
-    expect(page.locator(".row-arc")).to_have_count(0)
+    expect(page.locator(".row-client.w")).to_contain_text("waits for 1 of 3")
+    expect(page.locator(".rail")).to_have_count(0)
 
 
 def test_only_the_leader_has_a_lease(open_page):
@@ -119,8 +119,8 @@ def test_a_znode_hangs_on_its_owner_and_does_not_repeat_that_name(open_page):
 def test_a_read_meets_the_concurrent_write_that_it_returned(open_page):
     page = lesson(open_page, "/lessons/three-choices#majority", size=TALL_LAPTOP)
     page.locator("#next").click()
-    expect(page.locator("#stage .board text", has_text="stored it")).to_have_count(2)
-    expect(page.locator("#stage .board-remark")).to_contain_text("n2")
+    expect(page.locator(".row-request.w .answered")).to_have_attribute("data-tabs", "n1 n2")
+    expect(page.locator("[data-server=n2]")).to_contain_text("in both")
 
 
 def test_shells_are_shown_before_anything_is_typed(open_page):

@@ -38,8 +38,8 @@ def test_the_lanes_begin_at_the_step_that_they_name(open_page):
 
 def test_the_lesson_has_the_row_with_apples_for_the_principle(open_page):
     page = open_page("/lessons/pigeons#pigeons", ready=False)
-    expect(page.locator(".row .apple.fresh")).to_have_count(2)
-    expect(page.locator(".row-formula")).to_contain_text("2 + 2 > 3")
+    expect(page.locator(".row-server .apple.fresh")).to_have_count(2)
+    expect(page.locator(".row-formula")).to_have_attribute("data-formula", "2 + 2 > 3")
     expect(page.locator(".playground")).to_have_count(0)
 
 

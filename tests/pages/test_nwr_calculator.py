@@ -6,8 +6,8 @@ from tests.people.controls import show_me
 from tests.people.rooms import Room
 from tests.simulated.expect import expect
 
-FORMULA = "#q-first .row-formula"
-
+FORMULA = "#q-levels .row-formula"
+HOLDERS, CRASHED = ".row-server[data-tone=new][data-status=up]", ".node.crashed"
 
 NO_TRIALS = "globalThis.Worker = class { addEventListener() {} postMessage() {} };"
 """The figures that a worker draws by lot are in tests/browser/test_nwr.py."""
@@ -33,16 +33,16 @@ def figure(page, name):
 @pytest.mark.basic
 def test_the_words_and_the_picture_follow_the_settings(open_page):
     page = calculator(open_page, "?n=3&w=1&r=1")
-    expect(page.locator(FORMULA)).to_contain_text("W + R ≤ N")
-    page.locator("#q-first").get_by_role("button", name="Raise R").click()
-    page.locator("#q-first").get_by_role("button", name="Raise W").click()
-    expect(page.locator(FORMULA)).to_contain_text("W + R > N")
-    expect(page.locator(".q-node.new")).to_have_count(2)
+    expect(page.locator(FORMULA)).to_have_attribute("data-formula", "1 + 1 ≤ 3")
+    page.locator(FORMULA).get_by_role("button", name="Raise R").click()
+    page.locator(FORMULA).get_by_role("button", name="Raise W").click()
+    expect(page.locator(FORMULA)).to_have_attribute("data-formula", "2 + 2 > 3")
+    expect(page.locator(HOLDERS)).to_have_count(2)
     expect(page.locator(".row-overlap")).to_have_count(1)
     assert [figure(page, f"fail-{what}") for what in ("reads", "writes", "data")] == ["1", "1", "1"]
     page.wait_for_url("**/quorum?n=3&w=2&r=2")
     page.get_by_role("button", name="Quick reads").click()
-    expect(page.locator(FORMULA)).to_contain_text("3 + 1 > 3")
+    expect(page.locator(FORMULA)).to_have_attribute("data-formula", "3 + 1 > 3")
     expect(page.locator("#q-classics")).to_contain_text("a single crashed replica blocks all writes")
     page.get_by_role("button", name="Try ZooKeeper").click()
     page.wait_for_url("**/quorum?n=5&w=3&r=1")
@@ -56,31 +56,31 @@ def test_a_rare_outage_is_not_called_impossible(open_page):
 
 def test_a_rooms_setting_goes_to_the_calculator_and_back(open_page, served):
     page = open_page(Room(served, services=["quorum", "raft"], nodes=5).driver, script=NO_TRIALS)
-    for name, shown in (("Lower W", "W=1"), ("Raise N", "N=4"), ("Raise R", "R=3")):
+    for name, shown in (("Lower W", "W = 1"), ("Raise N", "N = 4"), ("Raise R", "R = 3")):
         page.get_by_role("button", name=name).click()
-        expect(page.locator(".pg-steppers")).to_contain_text(shown)
+        expect(page.locator(".row-formula")).to_contain_text(shown)
     show_me(page, "calculator").click()
-    expect(page.locator("#q-first .pg-stepper b")).to_have_text(["N=4", "W=1", "R=3"])
-    page.locator("#q-first").get_by_role("button", name="Raise N").click()
+    expect(page.locator(FORMULA)).to_have_attribute("data-formula", "1 + 3 ≤ 4")
+    page.locator(FORMULA).get_by_role("button", name="Raise N").click()
     page.locator(".top-tabs:visible").get_by_role("link", name="NWR").click()
     page.wait_for_url("**/rooms/**")
-    expect(page.locator(".playground .pg-stepper b")).to_have_text(["N=5", "W=1", "R=3"])
+    expect(page.locator(".playground .pg-stepper b")).to_have_text(["W = 1", "R = 3", "N = 5"])
 
 
 def test_a_crashed_replica_is_an_outcome_not_an_error(known):
     page = known
-    page.locator("[data-node='1']").focus()
+    page.locator("[data-node='n1']").focus()
     page.keyboard.press("Enter")
-    expect(page.locator(".q-node.down")).to_have_count(1)
+    expect(page.locator(CRASHED)).to_have_count(1)
     expect(page.locator("#q-first .q-verdict")).not_to_contain_text("fail")
-    expect(page.locator(".q-node.new")).to_have_count(1)  # the crash has taken a copy
-    page.locator("[data-node='2']").click()
+    expect(page.locator(HOLDERS)).to_have_count(1)  # the crash has taken a copy
+    page.locator("[data-node='n2']").click()
     expect(page.locator("#q-first .q-verdict")).to_contain_text("all requests fail")
     expect(page.locator("#q-fresh")).to_contain_text("Too few replicas are up")
     page.wait_for_url("**down=1%2C2")
-    page.locator("[data-node='1']").click()
-    page.locator("[data-node='2']").click()
-    expect(page.locator(".q-node.down")).to_have_count(0)
+    page.locator("[data-node='n1']").click()
+    page.locator("[data-node='n2']").click()
+    expect(page.locator(CRASHED)).to_have_count(0)
 
 
 IMPOSSIBLE = [
@@ -122,9 +122,9 @@ def test_two_settings_are_compared_and_one_is_tried_live(open_page, served):
     page.reload()
     expect(page.locator("#q-comparison tbody tr").first.locator("td")).to_have_text(["0 %", "75 %"])
     page.locator("#q-second").get_by_role("link", name="Try it live").click()
-    expect(page.locator(".stage .row-formula")).to_have_text("W + R ≤ N: 1 + 1 ≤ 4")
+    expect(page.locator(".stage .row-formula")).to_have_attribute("data-formula", "1 + 1 ≤ 4")
     page.goto(f"{served.address}/quorum?room={room.id}&n=5&w=3&r=3#live")
-    expect(page.locator(".stage .row-formula")).to_have_text("W + R > N: 3 + 3 > 5")
+    expect(page.locator(".stage .row-formula")).to_have_attribute("data-formula", "3 + 3 > 5")
 
 
 def test_a_stale_read_is_found_and_played(open_page):

@@ -7,7 +7,7 @@ from tests.people.controls import from_menu, large_button, skip_to_result
 from tests.people.hands import STEP_PACE, Hands
 from tests.people.held import CONTEXT, on_lesson, on_room
 from tests.people.rooms import Room
-from tests.people.stages import playground, write_on_playground
+from tests.people.stages import playground, read_on_playground, write_on_playground
 from tests.simulated.expect import expect
 
 READER, FORMULA = ".row-client.r", ".row-formula"
@@ -29,10 +29,10 @@ def test_the_keyboard_reads_and_a_reload_keeps_the_picture(open_page, served):
     reader.press("Enter")
     expect(page.locator(READER)).to_contain_text("?")
     skip_to_result(page)
-    picture = page.get_by_role("img", name="Reader got 42, first 2 to answer, n1, n3; W + R ≤ N")
-    expect(picture).to_be_visible()
+    picture = page.get_by_role("img", name="Reader got 42, first 2 of 5 to answer, n1, n3")
+    expect(picture).to_be_attached()
     page.reload()
-    expect(picture).to_be_visible()
+    expect(picture).to_be_attached()
 
 
 def test_a_link_with_the_rooms_own_n_keeps_the_value_and_names_its_key(open_page, served):
@@ -40,15 +40,17 @@ def test_a_link_with_the_rooms_own_n_keeps_the_value_and_names_its_key(open_page
     page = open_page(room.driver)
     write_on_playground(page)
     page.goto(served.address + room.driver.replace("#", "?nwr=3,1,1#"))
-    expect(page.locator(".pg-stepper.w")).to_contain_text("writes with 2 down")
-    expect(page.locator(".pg-stepper.n")).to_contain_text("key shown: x")
+    expect(page.locator(FORMULA)).to_have_attribute("data-formula", "1 + 1 ≤ 3")
+    page.locator(".pg-reads > summary").click()
+    expect(page.locator(".pg-notes")).to_contain_text("Writes work with 2 down")
+    expect(page.locator(".pg-notes")).to_contain_text("The key shown is x")
     expect(page.locator(".row-server .row-value")).to_have_text(["42", "42", "0"])
 
 
 def test_a_link_that_cannot_be_says_so_and_changes_nothing(open_page, served):
     page = open_page(Room(served, services=["quorum"]).driver.replace("#", "?nwr=2,3,1#"))
     expect(page.locator(".notice.shown")).to_contain_text("was not applied")
-    expect(page.locator(FORMULA)).to_contain_text("2 + 2 > 3")
+    expect(page.locator(FORMULA)).to_have_attribute("data-formula", "2 + 2 > 3")
 
 
 def test_a_late_copy_is_released_and_undo_takes_moves_back(open_page, served):
@@ -63,10 +65,10 @@ def test_a_late_copy_is_released_and_undo_takes_moves_back(open_page, served):
     expect(values).to_have_text(["42", "42", "0", "0", "42"])
     page.get_by_role("button", name="Lower N").click()
     expect(page.locator(".row-server").last).to_have_attribute("data-tone", "spare")
-    expect(page.locator(FORMULA)).to_contain_text("2 + 2 ≤ 5 (")
+    expect(page.locator(".pg-reads > summary")).to_contain_text("misses this write (it used N = 5)")
     undo.click()
     expect(page.locator(".row-server").last).to_have_attribute("data-tone", "new")
-    page.locator("[data-set='n3 n4']").click()
+    read_on_playground(page, "n3 n4")
     expect(page.locator(READER)).to_contain_text("?")
     skip_to_result(page)
     expect(page.locator(READER)).to_contain_text("stale")
@@ -107,7 +109,7 @@ def test_a_class_sees_the_row_and_only_its_teacher_plays(open_page, served):
     others = [held.projector(), held.phone("Ada")]
     held.lead.get_by_role("button", name="Raise N").click()
     for page in others:
-        expect(page.locator(FORMULA)).to_contain_text("2 + 2 ≤ 4")
+        expect(page.locator(FORMULA)).to_have_attribute("data-formula", "2 + 2 ≤ 4")
         expect(page.locator(".playground button:enabled, .pg-handle:visible")).to_have_count(0)
     held.lead.get_by_role("button", name="Raise N").click()
     for page in others:
@@ -119,5 +121,5 @@ def test_a_class_sees_the_row_and_only_its_teacher_plays(open_page, served):
     taught = on_lesson(open_page, served, "pigeons", "pigeons")
     taught.begin()
     wall = taught.projector()
-    expect(wall.locator(".row .apple")).to_have_count(3)
+    expect(wall.locator(".row-server .apple")).to_have_count(3)
     expect(wall.locator(".playground")).to_have_count(0)

@@ -82,9 +82,9 @@ def test_a_viewer_sees_what_the_driver_sets_in_the_panel_and_in_place(open_page,
     panel.get_by_role("button", name=text_of("quorum.classic.fast")).click()
     expect(panel).to_contain_text("a read may miss the latest write")
     page.get_by_role("button", name="Raise N").click()
-    expect(viewer.locator(".row-formula")).to_contain_text("1 + 1 ≤ 4")
+    expect(viewer.locator(".row-formula")).to_have_attribute("data-formula", "1 + 1 ≤ 4")
     panel.get_by_role("button", name="a stand-in").click()
-    expect(viewer.get_by_role("switch", name=text_of("playground.sloppy"))).to_be_checked()
+    expect(viewer.locator("[role=switch][data-name=sloppy]")).to_have_attribute("aria-checked", "true")
 
 
 def test_with_details_a_phone_has_the_tree_behind_a_button(open_page, served):

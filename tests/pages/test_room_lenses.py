@@ -207,7 +207,7 @@ def test_a_stale_answer_is_a_green_apple_and_says_so(open_page, served):
     made = served.http.post("/api/rooms", json={"toml": text}).json()
     head = {"Authorization": f"Bearer {made['token']}"}
     served.http.post(f"/api/rooms/{made['id']}/commands", json={"text": "set speed 1"}, headers=head)
-    page = open_page(f"{made['url']}#driver={made['token']}")
+    page = open_page(f"{made['url']}#driver={made['token']}", script=DETAILS_ON)
     page.wait_for_selector("[data-node=c2] .apple.stale")
     assert "stale" in (page.locator("[data-node=c2]").get_attribute("aria-label") or "")
     page.wait_for_selector("[data-label-of=n3] .apple.fresh")
@@ -215,9 +215,9 @@ def test_a_stale_answer_is_a_green_apple_and_says_so(open_page, served):
 
 
 def test_a_replica_without_a_version_holds_a_hollow_apple(open_page, make_room):
-    room = make_room(services=["quorum"], nodes=6, clients=1, speed=0.001)
+    room = make_room(services=["quorum"], nodes=8, clients=1, speed=0.001)
     page = open_page(room.driver)
-    expect(page.locator(".board .apple.hollow .flesh:visible")).to_have_count(3)  # N = 3 of the six
+    expect(page.locator(".board .apple.hollow .flesh:visible")).to_have_count(3)  # N = 3 of the eight
 
 
 def test_the_scrubber_marks_what_happened_to_the_services_on_stage(open_page):

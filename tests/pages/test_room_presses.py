@@ -183,7 +183,7 @@ def test_other_protocols_have_invitations_of_their_own(open_page, served):
     large_button(page, "tree-queue").click()
     page.world.until(lambda: "/lock" in room.served.http.get(znodes).text)
     page.get_by_role("button", name="NWR", exact=True).click()
-    page.locator("[data-row] .node[data-node=n3]").click()
+    page.locator("[data-picture=row] .node[data-node=n3]").click()
     crashed(page, 1)
 
 

@@ -189,7 +189,7 @@ def test_requests_on_two_tabs_are_both_told_and_a_question_stands_alone(open_pag
 @pytest.mark.parametrize(
     ("tab", "presses", "picture"),
     [
-        ("quorum", ['[data-action$=".write"]', ".pg-strip .button >> nth=-1"], ".row-formula"),
+        ("quorum", ['[data-action$=".write"]', '[data-action$=".read"]'], ".row-formula"),
         (
             "zookeeper&picture=tree",
             ['[data-action$=".tree-setting"]', '[data-action$=".tree-group"]'],

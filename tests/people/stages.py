@@ -57,7 +57,13 @@ def write_on_playground(page):
     large_button(page, "write").click()
     expect(page.locator(".trail-marks i").nth(2)).to_be_attached()
     skip_to_result(page)
-    expect(page.locator(".row-request.w .row-arc")).to_have_count(2)
+    expect(page.locator(".row-client.w")).to_contain_text("confirmed by 2")
+
+
+def read_on_playground(page, replicas):
+    """Open the possible reads, and choose one."""
+    page.locator(".pg-reads > summary").click()
+    page.locator(f"[data-set='{replicas}']").click()
 
 
 def slide(text):

@@ -6,7 +6,7 @@ import {Showing} from '../../static/js/core/showing.js';
 import {modelOf} from '../../static/js/figure/row/model.js';
 import {experiment} from '../../static/js/room/actions/common.js';
 import {Playground} from '../../static/js/room/playground/playground.js';
-import {allSets, coordinatorOf} from '../../static/js/room/playground/sets.js';
+import {allSets, coordinatorOf} from '../../static/js/figure/row/sets.js';
 
 function report({lenses: {playground}, playhead, i18n, actions}) {
   const facts = playground.factsAt(playhead.shown.view);

@@ -10,6 +10,7 @@ from typing import Any
 
 import pytest
 
+from app.rooms.room import Room
 from protocols.quorum.client_state import versions_of_put
 from protocols.quorum.state import QuorumState
 from protocols.quorum.versions import includes_all
@@ -21,8 +22,8 @@ SERVERS = ["n1", "n2", "n3", "n4", "n5"]
 
 
 class Player:
-    def __init__(self, browser: Browser) -> None:
-        self.visitor = Visitor(quiet_room(), browser, "quorum")
+    def __init__(self, browser: Browser, room: Room | None = None) -> None:
+        self.visitor = Visitor(room or quiet_room(), browser, "quorum")
         self.visitor.look_for(1)
 
     def act(self, label: str = "", control: Control | None = None) -> str:

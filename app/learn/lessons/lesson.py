@@ -46,7 +46,7 @@ PANELS = (
     "lamport", "vector", "map",
 )  # fmt: skip
 HIDEABLE = ("board", "phases", "clients", "timers", "roles", "others", "messages", "fates", "logs")
-MOST_IN_A_ROW = 5
+MOST_IN_A_ROW = 7
 """A quorum store with up to this many servers can hide its ring too, and then stands in a row."""
 MOST_LANES = 4
 STRESSABLE = re.compile(r"timers|[0-9]{1,6}( [0-9]{1,6})+")

@@ -39,7 +39,8 @@ export class Lenses {
     /** Its module, once that is here. @type {typeof import('./tree/lens.js')|undefined} */ this.tree = undefined;
     /** The page for which ZooKeeper's lens is the tree's. @type {import('../types.js').Ctx|null} */ this.treeFor =
       null;
-    /** It comes with that service's lens. @type {typeof import('./row/row.js').Row|undefined} */ this.Row = undefined;
+    /** It comes with that service's lens. @type {typeof import('./row/live.js').RowStage|undefined} */ this.RowStage =
+      undefined;
     /** @type {typeof import('./history/client-lanes.js').ClientLanes|undefined} */ this.ClientLanes = undefined;
     /** A room has one, and so has the recording of an experiment in it. @type {Playground|undefined} */
     this.playground = undefined;
@@ -62,9 +63,9 @@ export class Lenses {
   }
 
   async loadRow() {
-    const parts = /** @type {const} */ ([import('./row/row.js'), import('./history/client-lanes.js')]);
-    const [{Row}, {ClientLanes}, playground] = await Promise.all([...parts, this.loadPlayground?.()]);
-    Object.assign(this, {Row, ClientLanes});
+    const parts = /** @type {const} */ ([import('./row/live.js'), import('./history/client-lanes.js')]);
+    const [{RowStage}, {ClientLanes}, playground] = await Promise.all([...parts, this.loadPlayground?.()]);
+    Object.assign(this, {RowStage, ClientLanes});
     this.playground ??= playground;
   }
 

@@ -15,6 +15,8 @@ const choices = new WeakMap();
 /** Returns undefined for a picture that does not colour values.
  * @param {Ctx} ctx @param {View|null} view the one that is shown @param {Lens} [lens] @returns {Colours|undefined} */
 export function coloursOf(ctx, view, lens = ctx.lens) {
+  const own = view && lens.ownStage?.(ctx, view)?.coloursOf?.(view, lens);
+  if (own) return own;
   if (!view || !(lens.stake || lens.colours) || pictureIn(ctx, view, lens) === 'details') return undefined;
   if (lens.colours) return lens.colours;
   const {store, i18n} = ctx;

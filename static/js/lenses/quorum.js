@@ -82,6 +82,17 @@ export default base => {
     },
     board,
     operations,
+    ownStage(ctx, view) {
+      const {RowStage} = ctx.lenses;
+      return RowStage?.isWanted(ctx, view, this) ? RowStage : undefined;
+    },
+    /** A copy travels in the colour that it has at its sender. */
+    cargo({type, src, fields: {versions}}, {servers}) {
+      if (!['StoreRequest', 'Handoff'].includes(type) || !versions?.length) return null;
+      const text = valuesOf(versions);
+      const own = servers[src]?.cells.find(it => it.text === text);
+      return {cell: own ?? {key: 'copy', text, look: 'dashed', tone: 'stake'}};
+    },
 
     /** What it was told last, as an apple in its hand. */
     told(s, {view, i18n}) {

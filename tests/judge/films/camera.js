@@ -9,6 +9,7 @@ import {pictureShapes} from '../../../static/js/figure/ring/picture.js';
 import {frameOf, frameShapes} from '../../../static/js/figure/ring/still.js';
 import {movementMs} from '../../../static/js/figure/story/motion.js';
 import {markupOf} from '../overlaps.js';
+import {rowFrameNow} from './check-row.js';
 import {faultsOf} from './checks.js';
 import {Truth} from './truth.js';
 
@@ -41,9 +42,10 @@ const textsOf = shapes =>
 const withEnding = (flight, {store}, {seq}) =>
   flight.state === 'lost' ? {...flight, ending: store.range(flight.id, seq).find(it => endedBy(it) === flight.id)?.kind} : flight;
 
-/** The present frame, or null if the stage has no ring. @param {Options} options @returns {Frame|null} */
+/** The present frame, or null if the stage has neither the ring nor the row. @param {Options} options @returns {Frame|null} */
 export function frameNow(ctx, {sizes, drawn}, told) {
   const {shown} = ctx.playhead;
+  if (shown.view && ctx.lenses.RowStage && ctx.lens.ownStage?.(ctx, shown.view) === ctx.lenses.RowStage) return rowFrameNow(ctx, {sizes, drawn}, told);
   if (!shown.view || pictureIn(ctx, shown.view) === 'details') return null;
   const {shot, layout} = frameOf(ctx, shown, ...sizes.phone);
   const air = airOf(ctx, shown, shot, layout);

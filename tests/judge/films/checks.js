@@ -3,6 +3,7 @@
 
 import {colours, columns, newest, presence, seats} from './check-cast.js';
 import {band, comparison, crosses, crown, faces, loss, notes, pill, rim} from './check-marks.js';
+import {ROW_CHECKS} from './check-row.js';
 import {names, sentence} from './check-sentences.js';
 
 export const CHECKS = {seats, presence, colours, columns, newest, band, rim, crown, pill, notes, loss, crosses, comparison, faces, names, sentence};
@@ -13,7 +14,7 @@ export function faultsOf(frames) {
   frames.forEach((frame, i) => {
     const earlier = frames.slice(0, i);
     const place = frame.phase === 'rests' ? frame.place : `${frame.place}, ${frame.phase}`;
-    for (const [check, find] of Object.entries(CHECKS))
+    for (const [check, find] of Object.entries(frame.isRow ? ROW_CHECKS : CHECKS))
       for (const found of find(frame, earlier)) {
         const {what = found, about = what} = found;
         faults.getOrInsert(`${check} ${about}`, {check, what, place, sentence: frame.sentence});

@@ -98,9 +98,9 @@ def film_claim(browser: Browser, claim: Claim, lang: str = "en", device: str = "
 
 
 def film_lesson(browser: Browser, name: str, lang: str = "en", device: str = "") -> list[Film]:
-    """Return a film for each protocol that the lesson shows as a ring or lined up."""
+    """Return a film for each protocol that the lesson shows as a ring, lined up or in a row."""
     lesson = read_lesson(Shelf().folders()[name][0])
-    if lesson.about.shop is not None or not set(lesson.config.services) & set(WITH_SHELVES):
+    if lesson.about.shop is not None or not set(lesson.config.services) & {*WITH_SHELVES, "quorum"}:
         return []
     run = run_lesson(lesson)
     given = {"lesson": lesson_as_json(run), "run": json.loads(recording(run)), "lang": lang}

@@ -27,7 +27,7 @@ async function openLesson(lesson, run, lang) {
   ctx.store.openRecording(`lesson.${lesson.name}`, run);
   ctx.showing.settle();
   ctx.playhead.taught = lesson.breaks;
-  ctx.lenses.usePicture = () => {}; // a step with the tree or the row is not filmed
+  ctx.lenses.usePicture = () => {}; // a step with the tree is not filmed
   ctx.spotlight = new Spotlight(ctx, piece());
   const navigation = new Navigation(ctx, lesson, () => {});
   navigation.showPlans = navigation.note = () => {};

@@ -1,4 +1,4 @@
-/** A quorum store's ring beside one lane for each client, with its reads and writes as bars. Like the row, it is a layout of the
+/** A quorum store's ring beside one lane for each client, with its reads and writes as bars. It is a layout of the
  * usual stage, which keeps drawing the discs, the messages and the network. */
 
 import {set, svg} from '../../core/dom.js';
@@ -53,7 +53,7 @@ export class ClientLanes {
     return this.scene?.clients.filter(id => present && !present.includes(id)) ?? [];
   }
 
-  /** @param {import('../row/layout.js').Frame} frame @param {number} type @returns {import('../stage/layout.js').Layout} */
+  /** @param {import('./client-layout.js').Frame} frame @param {number} type @returns {import('../stage/layout.js').Layout} */
   layOut(frame, type) {
     const {members = [], clients = []} = this.scene ?? {};
     const layout = (this.layout = new LanesLayout(frame, type, members, clients));

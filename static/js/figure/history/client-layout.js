@@ -2,7 +2,7 @@
 
 import {ringAngles} from '../stage/layout.js';
 
-/** @import {Frame} from '../row/layout.js' */
+/** @typedef {{left: number, top: number, w: number, h: number}} Frame */
 /** @import {ClientBar} from './client-model.js' */
 
 /** In em: the least width for lanes beside the ring, the most that the picture takes, a lane's height, and a line of text. */

@@ -4,7 +4,7 @@ import {I18n} from '../../core/i18n.js';
 import '../board/all-painters.js';
 import {ClientLanes} from '../history/client-lanes.js';
 import {Lenses} from '../lenses.js';
-import {Row} from '../row/row.js';
+import {RowStage} from '../row/live.js';
 import {prepare, treeLens} from '../tree/lens.js';
 import {narrationsOfRun} from './directed.js';
 import {tellExperiment} from './experiment.js';
@@ -33,7 +33,7 @@ export async function play(makers) {
   const i18n = new I18n(wanted, {load: async name => texts[name]});
   await i18n.ready();
   const lenses = new Lenses();
-  Object.assign(lenses, {tree: {prepare, treeLens}, Row, ClientLanes});
+  Object.assign(lenses, {tree: {prepare, treeLens}, RowStage, ClientLanes});
   for (const [name, make] of Object.entries(makers)) lenses.makers.set(name, make);
   const frame = await openFrame(
     i18n,

@@ -43,7 +43,7 @@ function crown({shelf, hasFallenCrown, status}, isLined) {
   return group({key: 'crown', class: 'crown'}, [worn]);
 }
 
-/** @param {Server} server @param {Shot} shot @param {Layout} layout @returns {Shape} */
+/** @param {Server} server @param {Pick<Shot, 'servers'>} shot @param {Layout} layout @returns {Shape} */
 export function discShape(server, {servers}, {seats, sizes, isLined}) {
   const {id, status, shelf, isSpare} = server;
   const isCrashed = status === 'crashed';

@@ -130,7 +130,8 @@ function cargoFinder({lens, i18n, store}, view, time, shot, {seats, sizes}) {
 /** @param {Ctx} ctx @param {Trip} trip @param {View} view @param {Layout} layout @param {Flight['cargo']} carried */
 function flightOf({lens, store}, {m, end, role, leaves, startShare, isDelayed, mark}, view, layout, carried) {
   const isSeated = (/** @type {string} */ id) => id in layout.seats || id in layout.clients;
-  const route = m.src !== m.dst && isSeated(m.src) && isSeated(m.dst) ? routeOf(layout, m.src, m.dst) : [];
+  const route =
+    m.src !== m.dst && isSeated(m.src) && isSeated(m.dst) ? (layout.routeOf?.(m) ?? routeOf(layout, m.src, m.dst)) : [];
   if (route.length < 2) return undefined;
   const isDropped = end?.kind === 'drop';
   const {groups} = ((isDropped && store.viewAt(end.seq)) || view).network;

@@ -111,7 +111,7 @@ const fromSketch = ({tag, attributes, children}) => [
   ...children.flatMap(child => (child && typeof child === 'object' ? [fromSketch(child)] : [])),
 ];
 
-/** @param {Client} client @param {Layout} layout */
+/** @param {Pick<Client, 'id'|'mood'|'said'>} client @param {Pick<Layout, 'clients'>} layout */
 export function clientShape(client, {clients}) {
   const seat = clients[client.id];
   const face = group({key: client.mood}, [fromSketch(head(client.id, client.mood))]);

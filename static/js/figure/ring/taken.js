@@ -5,7 +5,5 @@ import {labelsOf} from './labels.js';
 
 /** Returns the bounding boxes of the servers with their crowns and cells, of the clients, of all labels, and of the clocks if
  * those are shown. @param {import('./types.js').Shot} shot @param {import('./types.js').Layout} layout @param {boolean} hasClocks */
-export const takenBoxes = (shot, layout, hasClocks) => [
-  ...labelsOf(shot, layout).taken,
-  ...(hasClocks ? clockBoxes(shot, layout) : []),
-];
+export const takenBoxes = (shot, layout, hasClocks) =>
+  layout.taken ?? [...labelsOf(shot, layout).taken, ...(hasClocks ? clockBoxes(shot, layout) : [])];

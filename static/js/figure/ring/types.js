@@ -90,6 +90,8 @@
  * @property {Record<string, Seat>} seats by server, clockwise from the top, or from the top row down
  * @property {Record<string, ClientSeat>} clients
  * @property {Point[][]} walls the lines between the sides of a partition
+ * @property {(m: import('../../types.js').Message) => Point[]} [routeOf] another picture's own route for a message, or none
+ * @property {Box[]} [taken] what messages must not cover in another picture
  */
 
 export {};

@@ -37,6 +37,14 @@ export class Facts {
     this.write = this.missed ?? (this.hasOutdatedFailure ? undefined : this.lastWrite);
   }
 
+  /** A value as it is drawn: with its key, if the store has others and the page has no playground to name it. @param {string} value */
+  named(value) {
+    const {scene, settings, isInPlayground, policy} = this;
+    const hasOthers = (/** @type {string} */ id) =>
+      Object.keys(scene.state(id).store ?? {}).some(it => it !== settings.key);
+    return !isInPlayground && !policy && scene.members.some(hasOthers) ? `${settings.key}=${value}` : value;
+  }
+
   /** @param {Request} read */
   hasPresentSettings(read) {
     const {n, sloppy} = policyOf(this.options, read);

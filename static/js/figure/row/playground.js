@@ -42,7 +42,7 @@ export class ToldPlayground {
     return [];
   }
 
-  /** @param {HTMLElement} _root @returns {import('./row.js').Controls|undefined} */
+  /** @param {HTMLElement} _root @returns {import('./live.js').Controls|undefined} */
   mount(_root) {
     return undefined;
   }

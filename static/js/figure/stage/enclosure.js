@@ -13,9 +13,9 @@ export const nearest = (places, to) => places.reduce((a, b) => (distance(b, to) 
 
 /** Of each enclosed side, its discs and the corridors between them.
  * @param {Layout} box @param {string[][]} groups @param {string[]} [absent] who is not shown @returns {Capsule[][]} */
-export function enclosures({nodes, clients, r, clientR, type, column, row}, groups, absent = []) {
+export function enclosures({nodes, clients, r, clientR, type, column}, groups, absent = []) {
   const ids = Object.keys(nodes);
-  if (column || row || isPartial(ids, groups) || breaks(ids, groups) <= Math.max(2, groups.length)) return [];
+  if (column || isPartial(ids, groups) || breaks(ids, groups) <= Math.max(2, groups.length)) return [];
   const placesIn = (/** @type {Record<string, Point>} */ all, /** @type {string[]} */ group) =>
     Object.keys(all).flatMap(id => (group.includes(id) && !absent.includes(id) ? [all[id]] : []));
   const margin = 0.4 * type;

@@ -10,7 +10,7 @@ import {CROWN_RADII, discsOf, distanceTo, LINE_EM, optionsAround, Space, usualPa
  *   w: number, h: number, top: number, cx: number, cy: number, ring: number, r: number,
  *   unit: number, clientR: number, narrow: boolean, bare: boolean, nodes: Record<string, Place>,
  *   clients: Record<string, ClientPlace>, more: More|null, free?: ClientPlace[],
- *   row?: import('../row/layout.js').RowParts, own?: import('../history/client-lanes.js').ClientLanes}} Layout
+ *   own?: import('../history/client-lanes.js').ClientLanes}} Layout
  *   own: a picture with its own words and colours for messages and clients;
  *   free: places without a client
  * @typedef {{x: number, y: number, ids: Set<string>}} More clients for whom there is no room: one place stands for all
@@ -257,10 +257,8 @@ export function spot(box, id) {
 }
 
 /** The line between two rims; none from a node to itself. @param {Layout} box @param {string} src @param {string} dst
- * @returns {{x1: number, y1: number, x2: number, y2: number, ux: number, uy: number, rims?: number[], via?: {x: number, y: number},
- *   pointAt?: (part: number) => {x: number, y: number}}|null}
- *   rims: in a column, the x at which it turns off to its two nodes; via: the control point of a curve (detours.js);
- *   pointAt: a way of any other shape */
+ * @returns {{x1: number, y1: number, x2: number, y2: number, ux: number, uy: number, rims?: number[], via?: {x: number, y: number}}|null}
+ *   rims: in a column, the x at which it turns off to its two nodes; via: the control point of a curve (detours.js) */
 export function line(box, src, dst) {
   let a = spot(box, src);
   let b = spot(box, dst);

@@ -4,7 +4,7 @@ import {wayBetween} from './detours.js';
 import {drawEnclosure, enclosures, nearest} from './enclosure.js';
 import {areaOf, discsOf, distanceTo, usualPart} from './labels.js';
 import {line, withClientAt} from './layout.js';
-import {along, awayFrom, lengthOf, pointsOf} from './tracks.js';
+import {along, awayFrom, lengthOf} from './tracks.js';
 import {svg} from '../../core/dom.js';
 import {bodyOf} from '../../core/events.js';
 import {textWidth} from '../../core/widths.js';
@@ -114,24 +114,14 @@ export class Links {
   drawCut(box, a, b, cut) {
     const both = cut.some(([x, y]) => x === b && y === a);
     if (both && a > b) return;
-    const l = (box.row ? wayBetween : line)(box, a, b);
+    const l = line(box, a, b);
     if (!l) return;
     const u = box.unit;
     const shift = both ? 0 : 7 * u;
     const g = svg('g', {class: 'cut', transform: `translate(${-l.uy * shift} ${l.ux * shift})`}, this.root);
     const {x, y} = along(l, 0.5);
     this.written.push({x, y, w: 0, h: 0, r: 10 * u});
-    if (l.via)
-      svg(
-        'polyline',
-        {
-          points: pointsOf(l)
-            .map(it => `${it.x},${it.y}`)
-            .join(' '),
-        },
-        g,
-      );
-    else svg('line', {x1: l.x1, y1: l.y1, x2: l.x2, y2: l.y2}, g);
+    svg('line', {x1: l.x1, y1: l.y1, x2: l.x2, y2: l.y2}, g);
     svg(
       'path',
       {class: 'gap', d: `M${x - l.ux * 15 * u} ${y - l.uy * 15 * u} L${x + l.ux * 15 * u} ${y + l.uy * 15 * u}`},
@@ -268,7 +258,7 @@ export function linkAt(box, x, y, slop) {
   for (let i = 0; i < ids.length; i++) {
     for (let k = i + 1; k < ids.length; k++) {
       const l = line(box, ids[i], ids[k]);
-      if (!l || (box.row && k > i + 1)) continue;
+      if (!l) continue;
       const away = awayFrom(along(l, 0), along(l, 1), {x, y});
       if (away < nearest) {
         nearest = away;

@@ -108,7 +108,7 @@ export class Messages {
     const [moving, lost] = [this.moveFigures(shown), lostFigures(this, recent, shown)];
     const isWanted = (/** @type {Figure} */ it) => this.isChosen(it) && !this.ctx.journey?.pointed?.has(it.id); // not only by a lesson's focus
     const kept = new Set(relevantOf([...moving, ...lost], this.ctx, shown.time, isWanted));
-    this.figures = moving.filter(figure => kept.has(figure) || (this.box?.row && figure.m.held));
+    this.figures = moving.filter(figure => kept.has(figure));
     const gone = (this.gone = lost.filter(figure => kept.has(figure)));
     const words = shown.playing || this.box?.column ? [] : written();
     const taken = this.makeWay(shown, written);
@@ -150,7 +150,6 @@ export class Messages {
    * @param {Figure[]} figures @param {import('../../types.js').Shown} shown @param {() => import('./tracks.js').Taken[]} written */
   placePills(figures, {playing, time, view}, written) {
     const box = /** @type {Layout} */ (this.box);
-    if (box.row) return; // it has no room for pills, and labels the messages that wait
     const {said, pills} = this.plan;
     const {shot} = this.ctx;
     const followed = isDirected(shot) && this.ctx.journey?.messages; // the others are pale dots
@@ -308,7 +307,7 @@ export class Messages {
 
   /** @param {Message} m @returns {Figure|null} */
   makeFigure(m) {
-    const l = this.box?.row ? this.box.row.wayOf(m) : this.lineOf(m.src, m.dst);
+    const l = this.lineOf(m.src, m.dst);
     if (!l) return null;
     const look = this.lookOf(m);
     const saysLittle = !look.small && (isResent(m, this.ctx.store) || isIdle(m, this.ctx.lens, this.ctx.store));

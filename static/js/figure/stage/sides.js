@@ -35,7 +35,7 @@ export class Sides {
     const walls = box.bare ? [] : wallsOf(box, groups);
     const sides = walls.length === 1 && !lens.hidesCounts ? sidesOf(view, groups) : [];
     const strengths = sides.map(group => strengthOf(view, lens, group));
-    const hasMiddle = !walls.length && !box.column && !box.row;
+    const hasMiddle = !walls.length && !box.column;
     const isAsked = measures(ctx, 'votes');
     const isAtRest = !isDirected(ctx.shot) && !ctx.shot?.message;
     const all =

@@ -42,8 +42,7 @@ export const placeAt = ({a, b, start, end, stop}, at) =>
 /** @param {Point} a @param {Point} b @param {number} part */
 const mix = (a, b, part) => ({x: a.x + (b.x - a.x) * part, y: a.y + (b.y - a.y) * part});
 /** @param {Line} l @param {number} part @returns {Point} */
-export function along({x1, y1, x2, y2, via, pointAt}, part) {
-  if (pointAt) return pointAt(part);
+export function along({x1, y1, x2, y2, via}, part) {
   if (!via) return mix({x: x1, y: y1}, {x: x2, y: y2}, part);
   return mix(mix({x: x1, y: y1}, via, part), mix(via, {x: x2, y: y2}, part), part);
 }

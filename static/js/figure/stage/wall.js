@@ -31,7 +31,6 @@ const known = new WeakMap();
 /** @param {Layout} box @param {string[][]} groups @returns {Segment[]} */
 function findWalls(box, groups) {
   const ids = Object.keys(box.nodes);
-  if (box.row && !isPartial(ids, groups)) return box.row.gaps.filter((_, i) => isSeparated(groups, ids[i], ids[i + 1]));
   if (isPartial(ids, groups) || breaks(ids, groups) > Math.max(2, groups.length)) return [];
   const gaps = ids.flatMap((id, i) => {
     const next = ids[(i + 1) % ids.length];

@@ -68,16 +68,19 @@ function directionOf(ctx, {run, seq, quiet, topics, named}) {
   return line && directionOfLine(line, run.view);
 }
 
-/** Draws the servers in a ring or in rows. Returns undefined if the *Details* picture should be drawn instead.
+/** Draws the servers in a ring, in rows, or as a lens's own stage does. Returns undefined if the *Details* picture should be drawn instead.
  * @param {Ctx} ctx @param {Asked} asked */
 function ringOf(ctx, asked) {
   const {seq, time, film, width, height} = asked;
   const direction = directionOf(ctx, asked);
-  if (asked.details || pictureIn({...ctx, direction}, ctx.store.viewAt(seq)) === 'details') return undefined;
+  const [directed, view] = [{...ctx, direction}, ctx.store.viewAt(seq)];
+  const isThumbnail = Number(sizes['--stage-bare']) > 0;
+  const ownShapes = isThumbnail ? undefined : ctx.lens.ownStage?.(directed, view)?.frameShapes;
+  if (asked.details || (!ownShapes && pictureIn(directed, view) === 'details')) return undefined;
   directStage(ctx, direction);
   if (film) playAt(ctx, asked, film);
   const [top, bottom] = ['--stage-top', '--stage-bottom'].map(name => Number(sizes[name]));
-  const shapesOf = Number(sizes['--stage-bare']) ? smallShapes : undefined;
+  const shapesOf = isThumbnail ? smallShapes : ownShapes;
   return ringStillOf(ctx, seq, '', {width, height, top, bottom}, time ?? undefined, shapesOf);
 }
 

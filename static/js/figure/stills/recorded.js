@@ -6,7 +6,7 @@ import {teachWords} from '../../core/words.js';
 import {ClientLanes} from '../history/client-lanes.js';
 import {Lenses} from '../lenses.js';
 import {playable} from '../recording.js';
-import {Row} from '../row/row.js';
+import {RowStage} from '../row/live.js';
 
 /** @typedef {{run: import('../../core/wire.js').Recording, lang: 'en'|'zh', texts: Record<string, string>, service: string}} Recorded */
 /** @typedef {Record<string, import('../../types.js').MakeLens>} Makers */
@@ -15,7 +15,7 @@ import {Row} from '../row/row.js';
 export function recordedContext({run, lang, texts, service}, makers) {
   const i18n = new I18n(lang, {load: async () => texts});
   i18n.catalogues[lang] = texts;
-  const lenses = Object.assign(new Lenses(), {Row, ClientLanes});
+  const lenses = Object.assign(new Lenses(), {RowStage, ClientLanes});
   for (const [name, make] of Object.entries(makers)) lenses.makers.set(name, make);
   const ctx = playable('', run, lenses, i18n, {raf: () => 0, wall: () => 0});
   ctx.showing.names = [service];

@@ -6,7 +6,7 @@ import {mountRuns} from './runs.js';
 
 mountPage(ctx => {
   const {i18n} = ctx;
-  document.body.dataset.prefersRow = 'yes'; // see figure/row/row.js
+  document.body.dataset.prefersRow = 'yes'; // see figure/row/live.js
   mountRuns(ctx);
   byId('print').addEventListener('click', () => print());
   enable(byId('print'));

@@ -229,8 +229,8 @@ function rowOf(moment, id, looked) {
   };
 }
 
-/** Whether slow links lead to this node, and to no other node more of them. @param {Moment} moment @param {string} id */
-function isFarthest({view, members}, id) {
+/** Whether slow links lead to this node, and to no other node more of them. @param {Pick<Moment, 'view'|'members'>} moment @param {string} id */
+export function isFarthest({view, members}, id) {
   const into = (/** @type {string} */ node) =>
     (view.network.slow ?? []).filter(([from, to]) => to === node && members.includes(from)).length;
   return into(id) > 0 && members.every(other => into(other) <= into(id));

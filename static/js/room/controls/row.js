@@ -96,10 +96,10 @@ class Row {
     const size = sizeOf(width, innerWidth);
     if (!width || size === this.size) return;
     this.size = this.root.dataset.size = size;
-    hide(this.try.root, !this.isFolded);
     this.try.root.open = false;
     (this.isFolded ? this.try.card : this.right).append(this.invitations.list);
     (size === 'phone' ? this.try.card : this.left).append(this.views);
+    (this.isFolded ? this.right : this.left).append(this.try.root);
     (size === 'desk' ? this.right : this.views).prepend(this.servers.root);
     this.ctx.playhead.changed({transport: true});
   }
@@ -133,6 +133,7 @@ class Row {
     this.invitations.draw(shown);
     this.offers = {atRest: this.offerAtRest(), followUp: this.followUp() ?? AGAIN};
     this.servers.draw();
+    this.drawTry();
     text(this.words.show, i18n.t('invitation.row.show'));
     text(this.words.try, i18n.t('invitation.row.try'));
     text(this.words.lineUp, i18n.t('actions.line-up'));
@@ -143,6 +144,17 @@ class Row {
       title: may === true ? '' : i18n.t(may),
     });
     if (this.showMe.root.open) this.drawEntries();
+  }
+
+  /** *Try…* also has the switches of the quorum playground. In a wide row it then takes the place of *Line up*. */
+  drawTry() {
+    const playground = /** @type {import('../playground/playground.js').Playground|undefined} */ (
+      this.ctx.lenses.playground
+    );
+    const options = playground?.isOn && playground.options?.isConnected && playground.options;
+    if (options && options.parentNode !== this.try.card) this.try.card.append(options);
+    hide(this.try.root, !this.isFolded && !options);
+    hide(this.lineUp, !this.isFolded && Boolean(options));
   }
 
   drawEntries() {

@@ -4,7 +4,7 @@ import {html, render} from '../../../vendor/lit-html/lit-html.js';
 import {branchOff, mayAct} from '../actions/common.js';
 import {setLevels} from '../actions/replicas.js';
 import {levelsOf} from '../../lenses/quorum/versions.js';
-import {SERVERS, beginnings} from '../playground/limits.js';
+import {FEWEST_SERVERS, beginnings} from '../playground/limits.js';
 import {calculatorAddress} from '../playground/addresses.js';
 import {CLASSICS} from '../quorum/formulas.js';
 import {whileVisible} from './visible.js';
@@ -49,7 +49,7 @@ const playgroundOf = ({lenses: {playground}}) =>
 /** @param {Ctx} ctx */
 function limits(ctx) {
   const [playground, {nodes}, {t}] = [playgroundOf(ctx), ctx.store.room.config, ctx.i18n];
-  if (!playground || nodes.length !== SERVERS) return '';
+  if (!playground || nodes.length < FEWEST_SERVERS) return '';
   const buttons = Object.values(beginnings(nodes)).map(
     move =>
       html`<button type="button" class="button small" @click=${() => playground.play(() => move)}>${t(`playground.${move.name}`)}</button>`,

@@ -5,7 +5,7 @@ import {FIRST_VALUE, VALUES} from '../../lenses/quorum/policies.js';
 import {Scene} from '../../lenses/shared/scene.js';
 import {includes, replicasInRow} from '../../lenses/quorum/versions.js';
 import {quoteWord} from '../actions/common.js';
-import {coordinatorOf, widestRepair} from './sets.js';
+import {coordinatorOf, widestRepair} from '../../figure/row/sets.js';
 
 /** @import {Fields} from '../../types.js' */
 /** @import {Facts} from '../../figure/row/facts.js' */

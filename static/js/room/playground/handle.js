@@ -2,11 +2,12 @@
  * The reader reads where a pointer leaves it. The writer only moves, because a write changes what there is to see. */
 
 import {h, set} from '../../core/dom.js';
-import {allSets, coordinatorOf, middleOf, nearestSet} from './sets.js';
+import {indexAt} from '../../figure/row/layout.js';
+import {allSets, coordinatorOf, middleOf, nearestSet} from '../../figure/row/sets.js';
 
 /** @import {Facts} from '../../figure/row/facts.js' */
-/** @import {RowLayout} from '../../figure/row/layout.js' */
-/** @import {Model, Side} from '../../figure/row/model.js' */
+/** @import {Layout} from '../../figure/row/layout.js' */
+/** @import {Side} from '../../figure/row/model.js' */
 
 const DRAG_PX = 8,
   THUMB_PX = 44;
@@ -18,7 +19,7 @@ export class Handle {
   constructor(side, playground) {
     this.side = side;
     this.playground = playground;
-    /** As it was drawn last. @type {{facts: Facts, layout: RowLayout, sets: string[][], index: number}|undefined} */
+    /** As it was drawn last. @type {{facts: Facts, layout: Layout, sets: string[][], index: number}|undefined} */
     this.shown = undefined;
     /** @type {{x: number, hasMoved: boolean}|undefined} */ this.press = undefined;
     /** @type {HTMLElement} */
@@ -30,18 +31,18 @@ export class Handle {
     this.el.addEventListener('keydown', e => this.key(e));
   }
 
-  /** @param {Facts} facts @param {Model} model @param {RowLayout} layout */
-  draw(facts, model, layout) {
+  /** @param {Facts} facts @param {Layout} layout */
+  draw(facts, layout) {
     const {side, el, playground} = this;
     const {scene, settings, replicas} = facts;
-    const {id = '', aim = []} = model.clients.find(it => it.side === side && it.aim) ?? {};
-    const seat = layout.seatOf(id, side);
+    const seat = layout.places.find(({client}) => client.side === side && client.aim);
     if (!seat) return;
+    const [{aim = []}, {left, right}] = [seat.client, seat.box];
     const sets = allSets(scene, replicas, settings[side]).filter(it => coordinatorOf(scene, it));
     const index = sets.findIndex(it => it.join() === aim.join());
     this.shown = {facts, layout, sets, index};
-    const height = Math.max(THUMB_PX, seat.h);
-    const place = {left: seat.x - seat.w / 2, top: seat.y - height / 2, width: seat.w, height};
+    const height = Math.max(THUMB_PX, seat.box.bottom - seat.box.top);
+    const place = {left, top: seat.y - height / 2, width: right - left, height};
     for (const [name, px] of Object.entries(place)) el.style.setProperty(name, `${px}px`);
     el.hidden = !playground.mayPlay;
     set(el, {
@@ -66,7 +67,7 @@ export class Handle {
     if (!press || !shown || (!press.hasMoved && Math.abs(clientX - press.x) < DRAG_PX)) return;
     press.hasMoved = true;
     const {scene, settings, replicas} = shown.facts;
-    const at = shown.layout.indexAt(clientX - (this.el.parentElement?.getBoundingClientRect().left ?? 0));
+    const at = indexAt(shown.layout, clientX - (this.el.parentElement?.getBoundingClientRect().left ?? 0));
     const ids = nearestSet(scene, replicas, settings[side], at);
     this.playground.moveTo(shown.facts, side, {ids, at});
   }

@@ -3,35 +3,42 @@
 
 import {WRITER, roleOf} from '../../core/roles.js';
 import {preference, replicasInRow} from '../../lenses/quorum/versions.js';
-import {allSets, coordinatorOf} from './sets.js';
+import {allSets, coordinatorOf} from '../../figure/row/sets.js';
 
 /** @import {Facts} from '../../figure/row/facts.js' */
 /** @import {Move} from './commands.js' */
 /** `name` is that of its button. @typedef {Move & {name: string}} Try */
 
-/** The moves are made for this many servers. */
-export const SERVERS = 5;
-const STRICT = {n: SERVERS, sloppy: false, readRepair: false};
+/** The moves need at least this many servers. A stand-in needs one more. */
+export const FEWEST_SERVERS = 3;
 
 /** The moves that begin one, whatever has happened before. @param {string[]} ids the servers @returns {Record<string, Try>} */
-export const beginnings = ([a, b, ...rest]) => ({
-  failed: {name: 'try-failed', settings: {...STRICT, w: 3, r: 3}, resets: true, sides: [], write: [a, b]},
-  siblings: {name: 'try-siblings', settings: {...STRICT, w: 2, r: 4}, sides: [[a, b], rest], write: [a, b]},
-  sloppy: {name: 'try-sloppy', settings: {n: 3, w: 2, r: 2, sloppy: true, readRepair: false}, resets: true, sides: []},
-});
+export function beginnings(ids) {
+  const n = ids.length;
+  const half = Math.floor(n / 2);
+  /** @type {(w: number, r: number) => Move['settings']} */
+  const strict = (w, r) => ({n, w, r, sloppy: false, readRepair: false});
+  const [few, sides] = [ids.slice(0, n - half - 1), [ids.slice(0, half), ids.slice(half)]];
+  const settings = {n: 3, w: 2, r: 2, sloppy: true, readRepair: false};
+  return {
+    failed: {name: 'try-failed', settings: strict(half + 1, half + 1), resets: true, sides: [], write: few},
+    siblings: {name: 'try-siblings', settings: strict(half, n - half + 1), sides, write: sides[0]},
+    ...(n > FEWEST_SERVERS && {sloppy: {name: 'try-sloppy', settings, resets: true, sides: []}}),
+  };
+}
 
 /** @param {Facts} facts @returns {Try} */
 export function nextTry(facts) {
   const {failed, siblings, sloppy} = beginnings(facts.scene.members);
   if (!facts.policy) return failed;
   if (facts.policy.sloppy) return withStandIn(facts) ?? failed;
-  if (facts.read?.versions?.length > 1) return sloppy;
+  if (facts.read?.versions?.length > 1) return sloppy ?? failed;
   if (facts.isOlder && !facts.missed) return siblings;
   return afterFailedWrite(facts) ?? withTwoWriters(facts) ?? failed;
 }
 
 /** Whether one has been begun, so that its next move is the natural next press. @param {Facts} facts */
-export const isUnderWay = facts => facts.scene.members.length === SERVERS && !nextTry(facts).resets;
+export const isUnderWay = facts => facts.scene.members.length >= FEWEST_SERVERS && !nextTry(facts).resets;
 
 /** @param {Facts} facts @param {number} size */
 const possibleSets = ({scene, replicas}, size) =>

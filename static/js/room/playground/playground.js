@@ -6,15 +6,15 @@ import {WITH_ROW} from '../../figure/lenses.js';
 import {RIVAL, roleOf} from '../../core/roles.js';
 import {Facts} from '../../figure/row/facts.js';
 import {ToldPlayground} from '../../figure/row/playground.js';
-import {MOST_SERVERS} from '../../figure/row/row.js';
-import {duringFaults, invitation} from '../../lenses/invitations.js';
+import {MOST_SERVERS} from '../../figure/row/live.js';
+import {duringFaults, invitation, restartAll} from '../../lenses/invitations.js';
 import {Scene} from '../../lenses/shared/scene.js';
 import {toAction} from '../actions/invitations.js';
 import {calculatorAddress} from './addresses.js';
 import {commandsFor, deliveries} from './commands.js';
 import {Controls} from './controls.js';
-import {SERVERS, isUnderWay, nextTry} from './limits.js';
-import {coordinatorOf, middleOf, nearestSet, widestRepair} from './sets.js';
+import {FEWEST_SERVERS, isUnderWay, nextTry} from './limits.js';
+import {coordinatorOf, middleOf, nearestSet, widestRepair} from '../../figure/row/sets.js';
 
 /** @import {Ctx, Invitation, Invitations, Lens, View} from '../../types.js' */
 /** @import {Aim, Side} from '../../figure/row/model.js' */
@@ -35,6 +35,7 @@ export class Playground extends ToldPlayground {
     /** @type {WeakMap<View, Facts>} */ this.known = new WeakMap();
     /** The name of the thing to try, which stays while a request is under way. */
     this.offered = 'try-failed';
+    /** The switches of the controls that were mounted last. @type {HTMLElement|undefined} */ this.options = undefined;
   }
 
   /** Whether the quorum playground can be used in this run. It cannot in a lesson or scenario (unless its script
@@ -69,6 +70,12 @@ export class Playground extends ToldPlayground {
   /** @param {HTMLElement} root */
   mount(root) {
     return new Controls(root, this);
+  }
+
+  /** @param {string} reason */
+  refuse(reason, params = {}) {
+    const {actions, i18n} = this.ctx;
+    actions.notice(i18n.t(`playground.why.${reason}`, params));
   }
 
   /** @param {Lens} lens */
@@ -127,28 +134,45 @@ export class Playground extends ToldPlayground {
     return commandsFor(facts, move, departed);
   }
 
-  /** The button that brings the replicas up to date. @param {Facts|null} facts @param {Invitations} usual */
-  catchUpButton(facts, {cut: [heal]}) {
-    if (facts?.scene.cut.size) return duringFaults(heal);
+  /** The button that brings the replicas up to date. @param {Facts|null} facts */
+  catchUpButton(facts) {
     if (facts && widestRepair(facts))
       return this.button('repair-replicas', 'heal', it => this.commands(it, {repairs: true}));
     return this.button('deliver-late', 'network', deliveries);
   }
 
-  /** The third button ends a cut while there is one, and the fourth a crash. @param {Invitations} usual @returns {Invitations} */
+  /** The button that ends a fault: a cut first, then crashes, then pauses. @param {Facts} facts @param {Invitations} usual */
+  repairButton({scene}, {cut: [heal], crashed: [restart], paused: [resume]}) {
+    const count = (/** @type {string} */ status) =>
+      scene.members.filter(id => scene.view.nodes[id].status === status).length;
+    if (scene.cut.size) return heal;
+    if (count('crashed')) return count('crashed') > 1 ? restartAll : restart;
+    return count('paused') ? resume : undefined;
+  }
+
+  /** The forward button's: the next thing to try, or while a server is down, what can be done without it.
+   * @param {Facts} facts @param {Invitations} usual @returns {Invitation|undefined} */
+  whatIfButton(facts, {crashed: [, crashMore]}) {
+    const {members, up, waiting} = facts.scene;
+    const mayCatchUp = () => widestRepair(facts) || typeof deliveries(facts) !== 'string';
+    if (up.length < members.length) return mayCatchUp() ? this.catchUpButton(facts) : duringFaults(crashMore);
+    if (members.length < FEWEST_SERVERS) return undefined;
+    if (!waiting.length) this.offered = nextTry(facts).name;
+    const next = this.button('try-next', 'story', it => this.commands(it, nextTry(it)));
+    return {...next, params: () => ({step: this.ctx.i18n.t(`playground.${this.offered}`)})};
+  }
+
+  /** No fault brings a button of its own, so writing, reading and repairing keep their places.
+   * @param {Invitations} usual @returns {Invitations} */
   invitations(usual) {
     const {view} = this.ctx.playhead.shown;
     const facts = view && this.factsAt(view);
     const ask = this.button('write', 'ask', it => this.commands(it, {write: this.aim(it, 'w').ids}));
     const read = this.button('read', 'ask', it => this.commands(it, {read: this.aim(it, 'r').ids}));
-    const calm = [ask, read, this.catchUpButton(facts, usual)];
-    if (facts?.scene.members.length === SERVERS) {
-      if (!facts.scene.waiting.length) this.offered = nextTry(facts).name;
-      const next = this.button('try-next', 'story', it => this.commands(it, nextTry(it)));
-      calm.push({...next, params: () => ({step: this.ctx.i18n.t(`playground.${this.offered}`)})});
-    }
-    const [crashed, paused] = [usual.crashed.slice(0, 1), usual.paused.slice(0, 1)];
-    return {ask, calm, whatIf: calm[3], crashed, paused, cut: [], lying: []};
+    const repair = facts && this.repairButton(facts, usual);
+    const whatIf = facts ? this.whatIfButton(facts, usual) : undefined;
+    const calm = [ask, read, repair ? duringFaults(repair) : this.catchUpButton(facts), ...(whatIf ? [whatIf] : [])];
+    return {ask, calm, whatIf, crashed: [], paused: [], cut: [], lying: []};
   }
 
   /** Makes a move as a large button would.

@@ -6,11 +6,10 @@ import {freshChart, latencyChart, valueAt} from './charts.js';
 import {Unreadable} from '../../core/unreadable.js';
 import {CLASSICS, available, mayFail, minutesAYear, probabilityOfMissing, unavailable} from './formulas.js';
 import {outage, percent, percentOfTrials, time} from './numbers.js';
-import {steppersOf} from '../playground/stepper.js';
 import {liveAddress, tabAddress} from '../playground/addresses.js';
 import {Card, sets} from './card.js';
 import {comparison} from './comparison.js';
-import {MOST_NODES, NAMES, SYSTEMS, fitOf, fromLink, parseValue, toLink} from './settings.js';
+import {NAMES, SYSTEMS, fitOf, fromLink, parseValue, toLink} from './settings.js';
 import {Trials} from './trials.js';
 import {ALONG, PERCENTS} from './wars.js';
 
@@ -18,6 +17,8 @@ import {ALONG, PERCENTS} from './wars.js';
 /** @typedef {import('./wars.js').Summary} Summary */
 
 export const TRIALS = 100_000;
+/** Marks the place of a figure in a sentence. */
+const FIGURE = '\uFFFC';
 /** Where the slider of p can stand. */
 const RISKS = [0, 0.0001, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.15, 0.2, 0.3, 0.4, 0.5];
 
@@ -41,9 +42,8 @@ export class Calculator {
       new Card(byId('q-first'), this.t, what => this.change(what)),
       new Card(byId('q-second'), this.t, what => this.changeSecond(what)),
     ];
-    /** They stay in sight above the figures. */
-    this.steppers = steppersOf((name, by) => this.change({[name]: this.settings[name] + by}));
-    byId('q-levels').append(...this.steppers.map(({el}) => el));
+    byId('q-levels').append(this.cards[0].formula.el); // it stays in sight above the figures
+    byId('q-second').prepend(this.cards[1].formula.el);
   }
 
   start() {
@@ -183,7 +183,6 @@ export class Calculator {
     byId('q-second').hidden = shown.length < 2;
     byId('q-compare').textContent = t(shown.length < 2 ? 'quorum.compare' : 'quorum.compare.end');
     for (const [i, setting] of shown.entries()) this.cards[i].draw(setting, this.room);
-    for (const stepper of this.steppers) stepper.draw(this.settings, MOST_NODES, t);
     this.linkTabs();
     byId('q-writes').textContent = t(2 * w > n ? 'quorum.writes.meet' : 'quorum.writes.miss');
     render(this.tiles(), byId('q-tiles'));
@@ -198,24 +197,30 @@ export class Calculator {
     for (const tab of queryAll('.top-tabs a[href*="show=quorum"]')) tab.setAttribute('href', address);
   }
 
+  /** A text with a figure in the place of `{figure}`. @param {string} key @param {string} name of the figure
+   * @param {unknown} figure @param {Record<string, unknown>} [params] */
+  sentence(key, name, figure, params) {
+    const [before, after] = this.t(key, {...params, figure: FIGURE}).split(FIGURE);
+    return html`${before}<b data-figure=${name}>${figure}</b>${after}`;
+  }
+
   tiles() {
-    const {
-      settings: {n, w, r, p, k},
-      t,
-    } = this;
-    const failing = mayFail(n, w, r);
-    const tile = (/** @type {string} */ name, /** @type {number} */ level) => {
+    const {n, w, r, p, k} = this.settings;
+    const availability = (/** @type {string} */ name, /** @type {number} */ level) => {
       const down = unavailable(n, level, p);
       const {unit, count} = outage(minutesAYear(down));
-      return html`<div class="q-tile"><dt>${t(`quorum.available.${name}`)}</dt><dd data-figure=${`available-${name}`}>${percent(available(n, level, p), down)}</dd>
-        <dd class="q-small">${t(`quorum.down.${unit}`, {count})}</dd></div>`;
+      const figure = percent(available(n, level, p), down);
+      return html`<li>${this.sentence(`quorum.available.${name}`, `available-${name}`, figure)}
+        <small>${this.t(`quorum.down.${unit}`, {count})}</small></li>`;
     };
-    return html`${tile('reads', r)}${tile('writes', w)}
-      <div class="q-tile"><dt>${t('quorum.may-fail')}</dt>
-        <dd class="q-three">${['reads', 'writes', 'data'].map(what => html`<span><b data-figure=${`fail-${what}`}>${failing[/** @type {'reads'} */ (what)]}</b> ${t(`quorum.may-fail.${what}`)}</span>`)}</dd>
-        <dd class="q-small">${t('quorum.may-fail.of', {n})}</dd></div>
-      <div class="q-tile"><dt>${t(k > 1 ? 'quorum.missed' : 'quorum.missed.one', {k})}</dt><dd data-figure="missed">${percent(probabilityOfMissing(n, w, r, k))}</dd>
-        <dd class="q-small">(C(${n - w}, ${r}) / C(${n}, ${r}))${k > 1 ? html`<sup>${k}</sup>` : nothing} · ${t('quorum.missed.when')}</dd></div>`;
+    const failing = Object.entries(mayFail(n, w, r)).map(
+      ([what, count]) => html`<li>${this.sentence(`quorum.may-fail.${what}`, `fail-${what}`, count, {n})}</li>`,
+    );
+    const missed = percent(probabilityOfMissing(n, w, r, k));
+    return html`${availability('reads', r)}${availability('writes', w)}
+      <li>${this.sentence(k > 1 ? 'quorum.missed' : 'quorum.missed.one', 'missed', missed, {k})}
+        <small>${this.t('quorum.missed.when')} (C(${n - w}, ${r}) / C(${n}, ${r}))${k > 1 ? html`<sup>${k}</sup>` : nothing}</small></li>
+      ${failing}`;
   }
 
   classics() {
@@ -277,8 +282,9 @@ export class Calculator {
       within: time(summary.within),
       once: inWords(1 - summary.atOnce),
     };
-    return html`<p class="q-figures"><span><b data-figure="stale">${params.once}</b> ${t('quorum.stale.once')}</span>
-        <span><b data-figure="within">${params.within}${unsure > 0 ? html` <small>± ${Number(unsure.toPrecision(2))} ms</small>` : nothing}</b> ${t('quorum.stale.within')}</span></p>
+    const within = html`${params.within}${unsure > 0 ? html` <small>± ${Number(unsure.toPrecision(2))} ms</small>` : nothing}`;
+    return html`<p class="q-figures"><span>${this.sentence('quorum.stale.once', 'stale', params.once)}</span>
+        <span>${this.sentence('quorum.stale.within', 'within', within)}</span></p>
       ${freshChart({width, curve, at, value: inWords(fresh), label: t('quorum.stale.chart', params), axis: t('quorum.stale.axis')})}
       <label class="q-at"><span>${t('quorum.stale.at', params)}</span>
         <input type="range" min="0" max="1000" .value=${String(Math.round((at / end) * 1000))} aria-valuetext=${params.at}
@@ -299,7 +305,9 @@ export class Calculator {
       /** @type {number[]} */ times,
     ) => html`<tr><th scope="row" class=${name}>${t(`quorum.latency.${name}`)}</th>
       ${times.map(ms => html`<td>${time(ms)}</td>`)}</tr>`;
-    return html`<table class="q-percentiles"><thead><tr><th>${t('quorum.latency.percentile')}</th>${PERCENTS.map(p => html`<th scope="col">${p} %</th>`)}</tr></thead>
+    const [read, write] = [summary.reads, summary.writes].map(times => time(times[PERCENTS.indexOf(50)]));
+    return html`<p class="q-figures">${t('quorum.latency.half', {read, write})}</p>
+      <table class="q-percentiles"><thead><tr><th>${t('quorum.latency.percentile')}</th>${PERCENTS.map(p => html`<th scope="col">${p} %</th>`)}</tr></thead>
         <tbody>${row('read', summary.reads)}${row('write', summary.writes)}</tbody></table>
       ${latencyChart({width, lines, label: t('quorum.latency.chart')})}`;
   }

@@ -3,15 +3,17 @@
 
 import {h, hide, onPress, svg, set, text} from '../../core/dom.js';
 import {drawShapes} from '../../figure/board/shapes.js';
-import {RowLayout} from '../../figure/row/layout.js';
-import {formulaText, shapesOver, shapesUnder} from '../../figure/row/shapes.js';
-import {steppersOf} from '../playground/stepper.js';
+import {formulaInWords} from '../../figure/row/formula.js';
+import {layOut} from '../../figure/row/layout.js';
+import {pictureShapes} from '../../figure/row/picture.js';
+import {Formula, survivalOf} from '../playground/formula.js';
 import {liveAddress} from '../playground/addresses.js';
 import {choose, overlap} from './formulas.js';
 import {MOST_NODES} from './settings.js';
 
 /** @import {I18n} from '../../types.js' */
-/** @import {Client, Model} from '../../figure/row/model.js' */
+/** @import {Client, Side} from '../../figure/row/model.js' */
+/** @import {Server, Shot} from '../../figure/row/shot.js' */
 /** @typedef {{n: number, w: number, r: number, down: number[]}} Setting */
 
 const [OLD, NEW] = ['0', '42'];
@@ -19,7 +21,7 @@ const [OLD, NEW] = ['0', '42'];
 /** Who has the write, and who answers the read; null where too few are up. @param {Setting} setting */
 export function sets({n, w, r, down}) {
   const up = Array.from({length: n}, (_, i) => i + 1).filter(i => !down.includes(i));
-  const wrote = up.length >= w ? [...down, ...up].slice(0, w).sort((a, b) => a - b) : null;
+  const wrote = up.length >= w ? [...down.filter(i => i <= n), ...up].slice(0, w).sort((a, b) => a - b) : null;
   const asked = up.length >= r ? up.slice(up.length - r) : null;
   return {up, wrote, asked};
 }
@@ -27,39 +29,58 @@ export function sets({n, w, r, down}) {
 /** @param {number[]} numbers */
 const namesOf = numbers => numbers.map(i => `n${i}`);
 
-/** @param {Setting} setting @param {I18n['t']} t @returns {Model} */
-function modelOf(setting, t) {
-  const {n, w, r, down} = setting;
+/** @param {number} i its number @param {Setting} setting @param {number[]} holders @param {number[]} both @param {I18n['t']} t
+ * @returns {Server} */
+function serverOf(i, setting, holders, both, t) {
+  const [id, isDown, isNew] = [`n${i}`, setting.down.includes(i), holders.includes(i)];
+  const [value, version, tone] = isNew ? [NEW, 'v2', 'new'] : [OLD, 'v1', 'old'];
+  const look = !isNew ? 'pale' : sets(setting).wrote ? 'solid' : 'dashed';
+  const keys = isDown ? ['restart', 'down'] : ['crash', tone];
+  return {
+    ...{id, value, version, tone, status: isDown ? 'crashed' : 'up', timer: null},
+    ...{isSubject: false, hasFallenCrown: false, isObserver: false, isSpare: false},
+    shelf: {cells: [{key: 'copy', text: value, look, tone: isNew ? 'stake' : 'ink'}], role: []},
+    note: both.includes(i) ? [{text: t('board.quorum.row.both'), tone: 'ink'}] : [],
+    said: keys.map(key => t(`quorum.replica.${key}`, {node: id})).join(': '),
+  };
+}
+
+/** @param {Side} side @param {Setting} setting @param {boolean} isStale @param {I18n['t']} t @returns {Client} */
+function clientOf(side, setting, isStale, t) {
   const {up, wrote, asked} = sets(setting);
-  const all = Array.from({length: n}, (_, i) => i + 1);
+  const [id, op, first, tone] = side === 'w' ? ['Writer', 'put', wrote, 'new'] : ['Reader', 'get', asked, 'read'];
+  const [quorum, need, value] = [first ?? up, setting[side], isStale ? OLD : NEW];
+  const missing = setting.down.filter(i => i <= setting.n).slice(0, need - quorum.length);
+  const params = {client: t(`role.client.${id}`), value, need, n: setting.n, have: quorum.length};
+  const all = [...quorum, ...missing];
+  return {
+    ...{id, side, value, valueTone: 'new', at: (Math.min(...all) + Math.max(...all)) / 2 - 1},
+    title: t(`board.quorum.row.${op}.${!first ? 'failed' : isStale ? 'stale' : 'ok'}`, params),
+    sub: t(`board.quorum.row.${!first ? 'few' : side === 'w' ? 'confirmed' : 'first'}`, params),
+    tone: !first ? 'failed' : isStale ? 'bad' : tone,
+    mood: first && !isStale ? 'glad' : 'sad',
+    request: {
+      ...{server: '', asked: [], quorum: namesOf(quorum), missing: namesOf(missing), tone},
+      state: first ? 'answered' : 'failed',
+    },
+  };
+}
+
+/** @param {Setting} setting @param {I18n['t']} t @returns {Shot} */
+export function shotOf(setting, t) {
+  const {up, wrote, asked} = sets(setting);
+  const all = Array.from({length: setting.n}, (_, i) => i + 1);
   const holders = wrote ?? up;
   const both = asked?.filter(i => holders.includes(i)) ?? [];
-  /** @type {(side: 'w'|'r', first: number[]|null, title: string, value: string) => Client} */
-  const client = (side, first, title, value) => {
-    const [id, tone] = side === 'w' ? ['Writer', 'new'] : ['Reader', 'read'];
-    const quorum = first ?? up;
-    const server = quorum[quorum.length >> 1] ?? 1;
-    const params = {client: t(`role.client.${id}`), value, need: setting[side], have: up.length};
-    return {
-      ...{id, side, at: server - 1, title: t(`board.quorum.row.${title}`, params)},
-      sub: t(`board.quorum.row.${first ? 'first' : 'few'}`, params),
-      tone: !first ? 'failed' : side === 'r' && !both.length ? 'bad' : tone,
-      request: {server: `n${server}`, asked: up.length ? namesOf(all) : [], quorum: namesOf(quorum), tone},
-    };
-  };
+  const clients = [clientOf('w', setting, false, t), clientOf('r', setting, !both.length, t)];
   return {
-    servers: all.map(i => ({
-      ...{id: `n${i}`, isDown: down.includes(i)},
-      ...(holders.includes(i) ? {value: NEW, version: 'v2', tone: 'new'} : {value: OLD, version: 'v1', tone: 'old'}),
-      ...(down.includes(i) && {value: '×'}),
-    })),
-    clients: [
-      client('w', wrote, wrote ? 'put.ok' : 'put.failed', NEW),
-      client('r', asked, !asked ? 'get.failed' : both.length ? 'get.ok' : 'get.stale', both.length ? NEW : OLD),
-    ],
+    order: namesOf(all),
+    servers: all.map(i => serverOf(i, setting, holders, both, t)),
+    clients,
+    unreached: clients.flatMap(({side, request}) => request?.missing.map(id => ({id, side})) ?? []),
     overlap: namesOf(both),
-    late: [],
-    formula: {n, w, r, note: ''},
+    ...{late: [], parked: [], sides: [], cutLinks: [], header: '', isBroken: false},
+    shelves: {hasLabels: false},
   };
 }
 
@@ -79,14 +100,15 @@ export class Card {
   constructor(root, t, change) {
     this.t = t;
     /** @type {Setting} */ this.setting = {n: 1, w: 1, r: 1, down: []};
-    this.steppers = steppersOf((name, by) => change({[name]: this.setting[name] + by}));
-    this.picture = svg('svg', {class: 'q-row', role: 'group', 'data-row': ''});
+    /** The page gives it its place. */
+    this.formula = new Formula((name, by) => change({[name]: this.setting[name] + by}));
+    this.picture = svg('svg', {class: 'q-row ring-picture', role: 'group'});
     this.verdict = h('p', {class: 'q-verdict', 'data-announce': true});
+    this.survival = h('p', {class: 'q-survival'});
     this.live = h('a', {class: 'button primary q-try'});
-    const steppers = this.steppers.map(({el}) => el);
-    root.prepend(h('div', {class: 'pg-steppers'}, steppers), this.picture, this.verdict, this.live);
+    root.prepend(this.picture, this.verdict, this.survival, this.live);
     const toggle = onPress(({target}) => {
-      const node = Number(/** @type {SVGElement} */ (target).dataset.node);
+      const node = Number(/** @type {Element} */ (target).closest('[data-node]')?.getAttribute('data-node')?.slice(1));
       const {down} = this.setting;
       if (node) change({down: down.includes(node) ? down.filter(it => it !== node) : [...down, node].sort()});
     });
@@ -99,7 +121,8 @@ export class Card {
     const {t} = this;
     const address = liveAddress(setting, room);
     this.setting = setting;
-    for (const stepper of this.steppers) stepper.draw(setting, MOST_NODES, t);
+    this.formula.draw(setting, MOST_NODES, t);
+    this.survival.replaceChildren(...survivalOf(setting, setting.n, t).map(words => h('span', {}, [words])));
     this.drawPicture();
     text(this.verdict, verdictOf(setting, t));
     text(this.live, t(address ? 'quorum.try' : 'quorum.try.too-many'));
@@ -113,34 +136,9 @@ export class Card {
     const {picture, setting, t} = this;
     const {width: w, height} = picture.getBoundingClientRect();
     if (!w) return;
-    const model = modelOf(setting, t);
-    const layout = new RowLayout(
-      model,
-      {left: 0, top: 0, w, h: height},
-      parseFloat(getComputedStyle(picture).fontSize),
-    );
-    const discs = model.servers.map(({id, tone, isDown}, i) => [
-      'circle',
-      {
-        ...{class: `q-node ${isDown ? 'down' : tone}`, cx: layout.xOf(id), cy: layout.cy, r: layout.r},
-        ...{role: 'button', tabindex: 0, 'data-node': i + 1, 'data-tone': tone},
-        'aria-label': [isDown ? 'restart' : 'crash', isDown ? 'down' : tone]
-          .map(key => t(`quorum.replica.${key}`, {node: id}))
-          .join(': '),
-      },
-    ]);
-    const layer = {class: 'row', 'aria-hidden': true};
-    set(picture, {
-      'aria-label': [t('quorum.picture'), ...model.clients.map(it => it.title), formulaText(model.formula)].join('; '),
-    });
-    drawShapes(
-      picture,
-      [
-        ['g', layer, ...shapesUnder(model, layout)],
-        ['g', {}, ...discs],
-        ['g', layer, ...shapesOver(model, layout)],
-      ],
-      false,
-    );
+    const shot = shotOf(setting, t);
+    const said = [t('quorum.picture'), ...shot.clients.map(it => it.title), formulaInWords(setting)];
+    set(picture, {'aria-label': said.join('; ')});
+    drawShapes(picture, pictureShapes(shot, layOut(shot, w, height)), false);
   }
 }

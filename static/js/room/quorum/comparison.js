@@ -12,8 +12,8 @@ const ROWS = {
   'quorum.compare.stale': ({n, w, r}) => percent(probabilityOfMissing(n, w, r)),
   'quorum.compare.writes': ({n, w}) => n - w,
   'quorum.compare.reads': ({n, r}) => n - r,
-  'quorum.available.writes': ({n, w, p}) => percent(available(n, w, p), unavailable(n, w, p)),
-  'quorum.available.reads': ({n, r, p}) => percent(available(n, r, p), unavailable(n, r, p)),
+  'quorum.compare.available.writes': ({n, w, p}) => percent(available(n, w, p), unavailable(n, w, p)),
+  'quorum.compare.available.reads': ({n, r, p}) => percent(available(n, r, p), unavailable(n, r, p)),
   'quorum.compare.write-time': ({summary}) => summary && time(summary.writes[0]),
   'quorum.compare.read-time': ({summary}) => summary && time(summary.reads[0]),
 };

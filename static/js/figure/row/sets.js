@@ -2,7 +2,7 @@
 
 import {includes} from '../../lenses/quorum/versions.js';
 
-/** @import {Facts} from '../../figure/row/facts.js' */
+/** @import {Facts} from './facts.js' */
 /** @import {Version} from '../../lenses/quorum/versions.js' */
 /** @import {Scene} from '../../lenses/shared/scene.js' */
 
