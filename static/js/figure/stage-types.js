@@ -29,7 +29,9 @@
  */
 
 /** `holder` is empty, and its styles have the margins `--stage-top` and `--stage-bottom`.
- * @typedef {new (holder: HTMLElement, ctx: Ctx) => LiveStage} StageClass */
+ * With `frameShapes`, its frames can be drawn without a page. With `coloursOf`, sentences have its values' colours.
+ * @typedef {(new (holder: HTMLElement, ctx: Ctx) => LiveStage) & {frameShapes?: typeof import('./ring/still.js').frameShapes,
+ *   coloursOf?: typeof import('./row/colours.js').coloursOf}} StageClass */
 
 /**
  * The positions of the things on a stage that can be clicked or touched, and hit tests for them.

@@ -90,9 +90,9 @@ export class Stage {
     /** @type {ReturnType<typeof effects>} */ this.recent = [];
     this.fading = new Fading(ctx.playhead);
     /** @type {import('../stage-types.js').Surface|null} */ this.surface = null;
-    /** A quorum store's row, or its clients' lanes, in place of ring and board.
-     * @type {import('../row/row.js').Row|import('../history/client-lanes.js').ClientLanes|undefined} */
-    this.row = undefined;
+    /** The lanes of a quorum store's clients, in place of the board.
+     * @type {import('../history/client-lanes.js').ClientLanes|undefined} */
+    this.lanes = undefined;
     /** @type {Pointing} */ this.pointing = this.makePointing();
     this.listen();
   }
@@ -116,7 +116,7 @@ export class Stage {
     this.shown = shown;
     const {box, shot: before} = this;
     this.shot = shotOf(this.ctx, shown);
-    const names = `${Object.keys(shown.view.nodes)} ${Boolean(this.ctx.lens.board)} ${serversOf(shown.view, this.ctx.lens)} ${this.readRow(shown.view)}`;
+    const names = `${Object.keys(shown.view.nodes)} ${Boolean(this.ctx.lens.board)} ${serversOf(shown.view, this.ctx.lens)} ${this.readLanes(shown.view)}`;
     const isNewView =
       (box?.column && this.whole.view?.network.groups.join('|') !== shown.view.network.groups.join('|')) ||
       !before.partitions !== !this.shot.partitions;
@@ -146,15 +146,15 @@ export class Stage {
     if (this.isFading && !changed.time && this.ctx.playhead.directed) this.ctx.playhead.moves = true;
   }
 
-  /** @param {import('../../types.js').View} view @returns {string} what the row's layout depends on, if there is a row */
-  readRow(view) {
-    const {ClientLanes, Row} = this.ctx.lenses;
-    const Wanted = [ClientLanes, Row].find(it => it?.isWanted(this.ctx, view));
-    if (Wanted !== this.row?.constructor) {
-      this.row?.remove();
-      this.row = Wanted && new Wanted(this);
+  /** @param {import('../../types.js').View} view @returns {string} what the layout of the lanes depends on, if there are any */
+  readLanes(view) {
+    const {ClientLanes} = this.ctx.lenses;
+    const Wanted = ClientLanes?.isWanted(this.ctx) ? ClientLanes : undefined;
+    if (Wanted !== this.lanes?.constructor) {
+      this.lanes?.remove();
+      this.lanes = Wanted && new Wanted(this);
     }
-    return this.row?.read(view) ?? '';
+    return this.lanes?.read(view) ?? '';
   }
 
   /** A story rests, and its picture has been drawn. @param {Shown} shown @param {Changed} changed */
@@ -223,13 +223,13 @@ export class Stage {
       if (figure instanceof NodeFigure) {
         const model = {...nodeModel(ctx, shown.view, id, shown.time, box, recent, this.about), isLively};
         if (model.waitsFor) waiting.push([id, model.waitsFor]);
-        figure.draw(this.row?.nodeModel(model, id) ?? model, turns);
+        figure.draw(this.lanes?.nodeModel(model, id) ?? model, turns);
       } else {
         const model = clientModel(ctx, shown.view, id, shown.time);
         figure.draw(box.own?.clientModel(model) ?? model);
       }
     }
-    this.row?.draw();
+    this.lanes?.draw();
     set(this.svg, {'data-timers': shot.stressesTimers ? 'bold' : 'thin'});
     this.drawRing();
     this.waitsFor.draw(box, waiting);
@@ -279,7 +279,7 @@ export class Stage {
     const other = this.ctx.i18n.t(`stage.board.show.${this.parts.ring ? 'board' : 'ring'}`);
     set(this.swap, {'aria-label': other, title: other});
     this.svg.classList.toggle('board-alone', !this.parts.ring);
-    const cast = [...Object.keys(this.box.nodes), ...Object.keys(this.box.row ? {} : this.box.clients)];
+    const cast = [...Object.keys(this.box.nodes), ...Object.keys(this.box.clients)];
     this.names = names;
     if (cast.join() !== [...this.figures.keys()].join()) this.cast(view, cast);
     this.hideParts(w, this.box);
@@ -310,10 +310,10 @@ export class Stage {
     noteSpacing(style);
     const frame = readFrame(style, w, h);
     const {shot, shown, ctx} = this;
-    if (this.row) {
+    if (this.lanes) {
       const {h: height, top, type} = frame.room;
       this.parts = {ring: {w, h: height}, board: null, canSwap: false};
-      return this.row.layOut({left: 0, top, w, h: height - top}, type);
+      return this.lanes.layOut({left: 0, top, w, h: height - top}, type);
     }
     const {parts, box} = layOutStage({
       frame,
@@ -340,7 +340,7 @@ export class Stage {
     const [high, low] = [Math.min(...heights), Math.max(...heights)];
     const lowest = Math.max(low, ...Object.values(box.nodes).map(({y}) => y));
     const down =
-      heights.length && !this.row && (isAlone || !board) ? Math.min(box.cy - (high + low) / 2, lowest - low) : 0;
+      heights.length && !this.lanes && (isAlone || !board) ? Math.min(box.cy - (high + low) / 2, lowest - low) : 0;
     const [freeWidth, freeHeight] = isAlone ? [w - ring.w, Math.max(0, board.bottom - ring.h)] : [0, spare];
     this.shift = [freeWidth / 2, freeHeight / 2 + down].map(Math.round);
     this.root.style.translate = this.shift.some(Boolean) ? this.shift.map(px => `${px}px`).join(' ') : '';
@@ -383,7 +383,7 @@ export class Stage {
   remove() {
     this.resized?.disconnect();
     this.board.remove();
-    this.row?.remove();
+    this.lanes?.remove();
   }
 
   /** Where something is on the stage, for a menu opened by key. @param {string} kind @param {any} id */

@@ -46,6 +46,20 @@ function ringAt(ctx, seq, label) {
   return {still, things: [...shot.servers, ...shot.clients].map(it => it.said).join('; '), table: reader.text.copy()};
 }
 
+/** @param {Ctx} ctx @param {number} seq @param {string} label @returns {Promise<Still>} */
+async function rowAt(ctx, seq, label) {
+  const [row, {shotInWords: inWords}] = await Promise.all([
+    import('../../figure/row/still.js'),
+    import('../../figure/row/shot.js'),
+  ]);
+  const still = ringStillOf(ctx, seq, label, RING_SPACE, undefined, row.frameShapes);
+  const {shown} = ctx.playhead;
+  const {shot} = row.frameOf(ctx, shown, RING_SPACE.width, RING_SPACE.height);
+  const reader = readerOf(ctx, () => inWords(shot));
+  reader.update(shown);
+  return {still, things: shot.servers.map(it => it.said).join('; '), table: reader.text.copy()};
+}
+
 /** *Details* measures its room, so it is drawn on the page, out of sight.
  * @param {Ctx} ctx @param {number} seq @param {string} label @param {boolean} isAlone @returns {Promise<Still>} */
 async function detailsAt(ctx, seq, label, isAlone) {
@@ -59,10 +73,11 @@ async function detailsAt(ctx, seq, label, isAlone) {
   return drawn;
 }
 
-/** Draws a static picture of the current service at the event `seq`: as a znode tree, as *Details* or as a ring.
+/** Draws a static picture of the current service at the event `seq`: as a znode tree, as a quorum store's row, as *Details* or as a ring.
  * @param {Ctx} ctx @param {number} seq @param {string} label @param {boolean} isAlone */
 function stillAt(ctx, seq, label, isAlone) {
   if (ctx.lenses.picture) return treeAt(ctx, seq, label);
+  if (ctx.lens.ownStage?.(ctx, ctx.store.viewAt(seq))) return rowAt(ctx, seq, label);
   const isDetails = pictureIn(ctx, ctx.store.viewAt(seq)) === 'details';
   return isDetails ? detailsAt(ctx, seq, label, isAlone) : ringAt(ctx, seq, label);
 }
