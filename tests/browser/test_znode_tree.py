@@ -129,9 +129,7 @@ def test_on_a_laptop_rows_keep_their_places_and_results_are_in_sight(open_page, 
     at_rest(page, """document.querySelector('.zt-znode[data-path="/n29"]').getBoundingClientRect()""", 3)
     place = pytest.approx(znode(page, "/n29").bounding_box(), abs=1)
     room.command("tell c1 zk 'create -e /early/mine'")
-    expect(
-        page.locator(".zt-unseated option", has_text="c1")
-    ).to_be_attached()  # out of sight, beside its znode
+    expect(page.locator(".zt-unseated option", has_text="c1")).to_be_attached()
     expect(page.locator(".caption-words")).to_contain_text("/early/mine")
     assert znode(page, "/n29").bounding_box() == place
     for name in ("n1", "n2", "n3"):
@@ -171,11 +169,12 @@ def test_every_one_of_thousands_of_children_can_be_reached(open_page, served, co
 def test_in_a_crowd_every_client_can_be_reached(open_page, served):
     queue = [f"tell c{n} run lock-demo /lock 999999999" for n in range(2, 10)]
     _, page = visit(open_page, served, creating("/many"), *queue, clients=9)
-    dress(page, (LAPTOP[0], 540))  # a laptop has room for all nine
+    dress(page, (LAPTOP[0], 540))
+    page.get_by_role("tree").press("Home")
     expect(page.locator(".zt-unseated")).to_be_visible()
-    expect(page.locator('.zt-client[data-node="c1"]')).to_have_count(0)
-    page.locator(".zt-unseated").select_option("c1")
-    expect(page.locator('.zt-client[data-node="c1"]')).to_be_visible()
+    expect(page.locator('.zt-client[data-node="c9"]')).to_have_count(0)
+    page.locator(".zt-unseated").select_option("c9")
+    expect(page.locator('.zt-client[data-node="c9"]')).to_be_visible()
     page.get_by_role("tree").press("Home")
     expect(row(page, "/lock")).to_be_in_viewport()
     assert [it for it in barriers(page) if not it.startswith(JOINED_LABEL)] == []

@@ -1,5 +1,6 @@
 /** How the picture divides its space, and the two sizes of its rows. Lengths are in px, unless their names end in `Em`. */
 
+import {LEGIBLE_TYPE_PX} from '../ring/geometries.js';
 import {clamp} from '../ring/geometry.js';
 
 /** `em` is the size of ordinary type. Beside a ring, the picture `isBare`: it has no servers.
@@ -17,6 +18,9 @@ const SIDE_BY_SIDE_EM = 54;
 /** The width of a lock's znode and of a short one, in sizes of their type. */
 const [NAME_EM, SHORT_NAME_EM] = [9.6, 7];
 const MOST_INDENTS = 6;
+
+/** The size down to which words shrink before they are shortened. @param {number} size */
+export const leastOf = size => Math.min(size, Math.max(LEGIBLE_TYPE_PX, 0.85 * size));
 
 /** The sizes of a row of servers. A low picture has smaller discs, and a very low one no cells. @param {Space} space */
 export function serverRowOf({height, em}) {

@@ -1,7 +1,7 @@
 /** Places the servers: in a ring beside the tree, or in a row. They never move, so a wall finds its way between them. */
 
 import {between, boxAround, clamp, distance, rounded} from '../ring/geometry.js';
-import {serverRowOf} from './geometry.js';
+import {leastOf, serverRowOf} from './geometry.js';
 import {BENCH_EM} from './layout-clients.js';
 
 /** @import {Point, Seat, Sizes} from '../ring/types.js' */
@@ -17,7 +17,7 @@ export const NOTE_EM = 1.3;
 /** @param {number} r @param {number} width of a cell @param {number} cellHeight @param {number} em @returns {Sizes} */
 function sizesOf(r, width, cellHeight, em) {
   const [valueType, gap] = [Math.max(em, 0.58 * cellHeight), 0.3 * em];
-  const types = {valueType, roleType: em, labelType: Math.min(em, 0.9 * r), leastType: 0.9 * em};
+  const types = {valueType, roleType: em, labelType: leastOf(em), leastType: 1.14 * leastOf(em)};
   return {disc: r, shelfWidth: width, columnWidth: width, cellHeight, gap, ...types};
 }
 

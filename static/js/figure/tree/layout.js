@@ -1,7 +1,6 @@
 /** Computes where a shot's znodes, clients, eyes, servers and messages stand. */
 
 import {natural} from '../../core/i18n.js';
-import {fitText} from '../../core/widths.js';
 import {boxAround} from '../ring/geometry.js';
 import {REGULAR, SEMIBOLD, shortened, widthOf} from '../ring/text.js';
 import {nameOf, parentOf} from '../zookeeper-values.js';
@@ -67,7 +66,7 @@ function placeRow({faces, eyes}, row, geometry, {listing, scrollTop, buttons = {
     ...{...row, ...fitted, x, button, width: fitted.width + button},
     y: middleOf(geometry, scrollTop, row),
     parent: {x: indentOf(geometry, row.depth - 1) + 0.45 * indent, y: Math.max(above + body / 2, 0)},
-    notes: row.notes.map(note => fitText(note, 0.85 * em, right - x - 1.4 * em)),
+    notes: row.notes.map(note => shortened(note, right - x - 1.4 * em, em, REGULAR)),
   };
 }
 

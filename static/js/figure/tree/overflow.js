@@ -33,7 +33,7 @@ export class Overflow {
   draw(model, layout) {
     const {listing, scrollTop, ctx} = this.scroller;
     const {t} = ctx.i18n;
-    const {top, bottom, left, right, height, em, side, hasSide, moreClients} = layout;
+    const {top, bottom, right, height, em, side, hasSide, moreClients} = layout;
     const edge = hasSide ? right - em : right - 7 * em;
     const [first, last] = [em, bottom - top - em].map(y => rowNumberAt(listing, (scrollTop + y) / em));
     const below = listing.rows.length - 1 - last;
@@ -46,8 +46,7 @@ export class Overflow {
     hide(this.above, !first);
     hide(this.below, !below);
     hide(this.clients, !moreClients.length);
-    set(this.above, {'data-folder': Boolean(this.parent)});
-    place(this.above, {left: this.parent ? left : edge, top: top - 0.7 * em});
+    place(this.above, {left: edge, top: Math.max(top, 0.8 * em)});
     place(this.below, {left: edge, top: bottom + 0.7 * em});
     place(this.clients, {
       left: hasSide ? side.right + em : right,

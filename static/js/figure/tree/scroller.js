@@ -4,6 +4,7 @@
  */
 
 import {h, set} from '../../core/dom.js';
+import {clamp} from '../ring/geometry.js';
 import {parentOf, serversOf, stateOf} from '../zookeeper-values.js';
 import {browsingOf} from './browsing.js';
 import {mostBeside, scrolledFrame} from './frame.js';
@@ -176,7 +177,7 @@ export class Scroller {
   /** Gives the rows their heights. Those in view keep their places. @param {Listing} before */
   measure(before) {
     const {anchor} = this.browsing;
-    const {left, top, right, bottom, em} = this.geometry;
+    const {left, top, right, bottom, em, seatEm} = this.geometry;
     const listing = stack(this.listing, this.places, this.geometry);
     this.brought = null;
     place(this.el, {left: left - 0.5 * em, top, width: right - left + 0.5 * em, height: bottom - top});
@@ -184,7 +185,9 @@ export class Scroller {
     const kept = before.rows.find(({path}, i) => i >= start && listing.numbers.has(path));
     const offset = anchor.offset - (kept ? kept.top - before.rows[start].top : 0);
     const scrollTop = (listing.rows[rowNumberOf(listing, (kept ?? anchor).path)].top + offset) * em;
-    place(this.content, {height: (listing.height + SLACK_EM) * em});
+    // If a client leaves the last rows, they would otherwise move down to fill the gap.
+    const gap = scrollTop > 0 ? clamp(scrollTop + bottom - top - listing.height * em, 0, seatEm * em) : 0;
+    place(this.content, {height: listing.height * em + Math.max(gap, SLACK_EM * em)});
     if (Math.abs(scrollTop - this.scrollTop) >= 1) this.el.scrollTop = scrollTop;
     this.noteScroll();
   }

@@ -4,6 +4,7 @@ import {HEAD_RADIUS, head} from '../faces.js';
 import {haloShape} from '../ring/disc.js';
 import {arc, at, circle, group, transform} from '../ring/marks.js';
 import {REGULAR, fittedPhrase, phraseShape, textShape, widthOf} from '../ring/text.js';
+import {leastOf} from './geometry.js';
 import {RIM, SPACE_EM, TOKEN_EM, labelWidths} from './layout-clients.js';
 import {named, sign} from './signs.js';
 
@@ -56,7 +57,7 @@ function labelOf(face) {
   if (!lines) return [title];
   /** @param {Phrase} phrase @param {number} x @param {number} y @param {number} end */
   const write = (phrase, x, y, end) => {
-    const fitted = fittedPhrase(phrase, end - x, {size, least: 0.85 * size});
+    const fitted = fittedPhrase(phrase, end - x, {size, least: leastOf(size)});
     return {
       shape: phrase.length ? phraseShape(fitted.phrase, {x, y, size: fitted.size, anchor: 'start'}) : null,
       end: x + fitted.width,

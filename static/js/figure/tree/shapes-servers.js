@@ -7,6 +7,7 @@ import {circle, group, rectangle, stroke} from '../ring/marks.js';
 import {around} from '../ring/placing.js';
 import {shelfShapes} from '../ring/shelf.js';
 import {BOLD, REGULAR, SEMIBOLD, fitted, textShape, widthOf} from '../ring/text.js';
+import {leastOf} from './geometry.js';
 import {named} from './signs.js';
 
 /** @import {Shape} from '../board/shapes.js' */
@@ -85,7 +86,7 @@ function cellsLegend({legend}, {seats, isRing, width, em}) {
   const {shelf} = all[isRing ? 0 : all.length - 1];
   const room = width - shelf.right - em;
   if (room < 4 * em) return [];
-  const {words, size} = fitted(legend.cells, room, {size: em, least: 0.85 * em, weight: REGULAR});
+  const {words, size} = fitted(legend.cells, room, {size: em, least: leastOf(em), weight: REGULAR});
   const at = {x: shelf.right + 0.6 * em, y: (shelf.top + shelf.bottom) / 2};
   return [textShape(words, {...at, size, tone: 'muted', weight: REGULAR, anchor: 'start'})];
 }
@@ -100,7 +101,7 @@ export function wordsOfServers(shot, layout) {
       const {x, y, room} = seats[id].role;
       const isQuiet = standing === 'looks';
       const weight = isQuiet ? REGULAR : SEMIBOLD;
-      const text = fitted(note, isQuiet ? room + 0.6 * em : width, {size: em, least: 0.85 * em, weight});
+      const text = fitted(note, isQuiet ? room + 0.6 * em : width, {size: em, least: leastOf(em), weight});
       const at = {x: clamp(x, text.width / 2 + 3, width - text.width / 2 - 3), y};
       return textShape(text.words, {...at, size: text.size, tone: isQuiet ? 'muted' : 'ink', weight});
     });

@@ -3,6 +3,7 @@
 import {boxAround, grown, step} from '../ring/geometry.js';
 import {circle, group, rectangle, stroke, transform} from '../ring/marks.js';
 import {REGULAR, textShape, widthOf} from '../ring/text.js';
+import {leastOf} from './geometry.js';
 import {RIM} from './layout-clients.js';
 import {EYE_EM, FOLD_EM, PADDING_EM, PADLOCK_EM} from './layout.js';
 import {NOTE_EM} from './listing.js';
@@ -106,7 +107,7 @@ export function tieShapes({legend}, {rows, faces, eyes, faceX, face, words, em, 
             weight: REGULAR,
           })
         : null,
-      isBeside ? null : badge(row, faceX, 0.9 * em),
+      isBeside ? null : badge(row, faceX, leastOf(em)),
     ]);
   });
 }
@@ -131,7 +132,11 @@ function eyeShape({path, kind, isSpent, isDormant, label, x, y, watchers}, size)
 /** The first eye of each kind says what it means, where there is room. @param {Shot} shot @param {Layout} layout @returns {Shape[]} */
 export function watchShapes({legend}, {eyes, rows, faces, words: size, faceX, face, right, top}) {
   const explained = eyes.filter(
-    (eye, i) => !eye.isSpent && eyes[i + 1]?.path !== eye.path && rows.some(({y, depth}) => y === eye.y && depth),
+    (eye, i) =>
+      !eye.isSpent &&
+      (!eye.label || eye.who.length === 1) &&
+      eyes[i + 1]?.path !== eye.path &&
+      rows.some(({y, depth}) => y === eye.y && depth),
   );
   const notes = explained
     .filter((eye, i) => explained.findIndex(({kind}) => kind === eye.kind) === i)

@@ -45,7 +45,7 @@ export function faceOf(scene, client, home, slot, {subject, watches, isBare}) {
   const belief = client.belief || (model.lastBeliefs[session] ?? '');
   const status = statusOf(scene, machine) ?? client.status;
   const isSubject = subject.isFresh && subject.who.includes(name) && belief !== 'former';
-  const [believed, standing] = labelsOf(model, client, time, i18n, Boolean(namesServers) || (isSubject && !isBare));
+  const [believed, standing] = labelsOf(model, client, time, i18n, Boolean(namesServers));
   const isGone = status === 'crashed' && phase === 'expired';
   const isMistaken =
     believed === i18n.t('tree.belief.lock.wrongly') || believed === i18n.t('tree.belief.master.wrongly');
