@@ -183,5 +183,6 @@ def test_in_a_crowd_every_client_can_be_reached(open_page, served):
     for name in ("c2", "c3"):
         holder = page.locator(f'.zt-client[data-node="{name}"]')
         expect(holder).to_contain_text("has the lock")
-        assert abs(release.bounding_box()["y"] - holder.locator(".zt-body").bounding_box()["y"]) < 5
+        button, face = release.bounding_box(), holder.locator(".zt-body").bounding_box()
+        assert button["y"] + button["height"] / 2 == pytest.approx(face["y"] + face["height"] / 2, abs=5)
         release.click()

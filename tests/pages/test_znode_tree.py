@@ -9,7 +9,7 @@ from tests.browser.sizes import LAPTOP
 from tests.people.controls import large_button
 from tests.people.hands import STEP_PACE, Hands
 from tests.people.rooms import room_at
-from tests.people.znodes import CALM, TREE, forgetful_room, row, visit, znode
+from tests.people.znodes import CALM, TREE, creating, forgetful_room, row, visit, znode
 from tests.simulated.expect import expect
 
 
@@ -102,3 +102,10 @@ def test_the_last_whole_tree_stays_while_a_gap_is_filled(open_page, served):
     }""")
     expect(page.locator(".zt")).to_have_attribute("aria-busy", "true")
     expect(znode(page, "/old")).to_contain_text("kept")
+
+
+def test_children_can_be_sorted_by_name(open_page, served):
+    _, page = visit(open_page, served, creating("/b"), creating("/a"))
+    expect(page.locator(".zt-item").nth(2)).to_have_attribute("data-path", "/b")
+    page.get_by_role("button", name="A–Z").click()
+    expect(page.locator(".zt-item").nth(1)).to_have_attribute("data-path", "/a")
