@@ -21,6 +21,7 @@ import {areApart, isAnswer, sideOfMessage} from './model.js';
  * @property {{height: number, type: number, isStacked: boolean}} header of the formula. If stacked, the verdict is below it
  * @property {Record<Side, Band>} bands
  * @property {number} noteY the height of the line under the cells
+ * @property {string[]} noted the servers that have words there
  * @property {Place[]} places
  * @property {Box[]} lateBoxes one for each of the shot's late messages
  */
@@ -83,7 +84,12 @@ function placesOf(clients, xAt, band, width, text, type) {
   const share = (width - 2 * MARGIN_PX) / clients.length;
   const sorted = clients.toSorted((a, b) => a.at - b.at);
   const widths = sorted.map(({title, sub}) =>
-    Math.min(share, 2 * r + 2.5 * padding + Math.max(WORDS * text, widthOf(title, type), widthOf(sub, 0.92 * type))),
+    Math.min(
+      share,
+      2 * r +
+        2.5 * padding +
+        Math.max(WORDS * text, widthOf(title, type), widthOf(sub, Math.max(LEGIBLE_PX, 0.92 * type))),
+    ),
   );
   let free = MARGIN_PX;
   return sorted.map((client, i) => {
@@ -139,6 +145,7 @@ export function layOut(shot, width, height) {
     ...{geometry: width < 560 ? 'phone' : 'laptop', isLined: false, width, height, hub: {x: width / 2, y}},
     ...{sizes, seats, step, scale, header, bands, noteY, places, lateBoxes, walls: []},
     clients: Object.fromEntries(places.map(it => [it.client.id, it])),
+    noted: shot.servers.filter(it => it.note.length).map(it => it.id),
     routeOf: m => routeOfMessage(m, shot, layout),
   };
   return Object.assign(layout, {walls: wallsOf(shot, layout), taken: takenIn(shot, layout)});
@@ -173,15 +180,19 @@ function wallsOf({servers, sides}, {seats, bands}) {
 
 /** Returns the route from a client or a coordinator along a lane to a server, or none if one of them is not drawn.
  * @param {Layout} layout @param {string} from @param {string} to @param {Side} side @returns {Point[]} */
-export function routeOf({seats, places, bands, sizes}, from, to, side) {
+export function routeOf({seats, places, bands, sizes, noted, noteY}, from, to, side) {
   const own = places.filter(it => it.client.id === from);
   const place = own.find(it => it.client.side === side) ?? own[0];
   if (!seats[to] || !(place || seats[from])) return [];
-  const {lane, door, inner} = bands[place?.client.side ?? side];
+  const way = place?.client.side ?? side;
+  const {lane, inner} = bands[way];
+  const doorOf = (/** @type {string} */ id) =>
+    way === 'r' && noted.includes(id) ? noteY + 0.6 * sizes.labelType : bands[way].door;
+  const door = doorOf(to);
   const {x} = seats[to];
   const start = place
     ? {x: clamp(x, place.x, place.words.right - place.r), y: mix(inner, place.y, 0.15)}
-    : {x: seats[from].x + 0.45 * Math.sign(x - seats[from].x) * sizes.disc, y: door};
+    : {x: seats[from].x + 0.45 * Math.sign(x - seats[from].x) * sizes.disc, y: doorOf(from)};
   const bend = clamp((x - start.x) / 2, -0.7 * sizes.disc, 0.7 * sizes.disc);
   const corners = [start.x, start.x + bend, x - bend, x].map(at => ({x: at, y: lane}));
   const points = bend ? [start, ...corners, {x, y: door}] : [start, {x, y: door}];

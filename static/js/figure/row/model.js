@@ -171,8 +171,8 @@ function clientsOf(facts, i18n, {homes, named}, aims) {
       .filter(id => homeOf(id) === side)
       .sort((a, b) => Number(named.includes(b)) - Number(named.includes(a)));
     const waiting = isPlayed ? (clients.length ? [] : [role]) : atHome.slice(0, MOST_ON_A_SIDE - clients.length);
-    const isAlone = !clients.length && waiting.length === 1;
-    clients.push(...waiting.map(id => idleClient(facts, id, side, isAlone, i18n)));
+    const at = waitingPlace(scene.members.length, clients);
+    clients.push(...waiting.map(id => idleClient(facts, id, side, at, i18n)));
     const moved = clients.find(({id}) => roleOf(id) === role) ?? clients[0];
     return clients.map(it =>
       aims && it === moved ? {...it, at: aims[side].at, aim: aims[side].ids, isMoved: aims[side].isMoved} : it,
@@ -184,11 +184,16 @@ function clientsOf(facts, i18n, {homes, named}, aims) {
 const levelOf = ({scene, settings, policy}, id, side) =>
   (!policy && scene.view.nodes[id]?.services[scene.lens.client].state[side]) || settings[side];
 
-/** Alone it waits in the middle, and otherwise at the edge.
- * @param {Facts} facts @param {string} id @param {Side} side @param {boolean} isAlone @param {I18n} i18n @returns {Client} */
-const idleClient = (facts, id, side, isAlone, i18n) => ({
-  ...{id, side, mood: 'calm', isLatest: true},
-  at: isAlone ? (facts.scene.members.length - 1) / 2 : facts.scene.members.length,
+/** A client without a request waits in the middle, or at the edge that is farther from one that has one.
+ * @param {number} servers @param {Client[]} others on its side */
+function waitingPlace(servers, [other]) {
+  const middle = (servers - 1) / 2;
+  return !other ? middle : other.at > middle ? -1 : servers;
+}
+
+/** @param {Facts} facts @param {string} id @param {Side} side @param {number} at @param {I18n} i18n @returns {Client} */
+const idleClient = (facts, id, side, at, i18n) => ({
+  ...{id, side, at, mood: 'calm', isLatest: true},
   title:
     side === 'w' && facts.startingValue !== undefined
       ? say(i18n, 'put.ok', {client: clientName(id, i18n), value: facts.startingValue})

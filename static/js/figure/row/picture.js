@@ -69,7 +69,7 @@ function serverShape(server, {hasApples, overlap}, layout) {
   const isLong = phraseWidth(note, sizes.leastType) > role.room;
   const words = fittedPhrase(isLong ? note.slice(0, 1) : note, role.room, {
     size: sizes.labelType,
-    least: 0.9 * sizes.leastType,
+    least: sizes.leastType,
   });
   const look = overlap.includes(id) ? 'line tone-ink row-overlap' : isPointedAt ? 'line tone-ink' : '';
   const outline = grown(seats[id].shelf, 0.6 * sizes.gap);
@@ -111,7 +111,7 @@ function personShape(place, {sizes}) {
   const said = [title, sub].filter(Boolean).join(', ');
   const [, attributes, ...head] = clientShape({id: face, mood, said}, {clients: {[face]: place}});
   const {transform: seat} = attributes;
-  const [room, size, least] = [words.right - words.left, sizes.roleType, 0.9 * sizes.leastType];
+  const [room, size, least] = [words.right - words.left, sizes.roleType, sizes.leastType];
   const first = fittedPhrase(titleOf(client), room, {size, least});
   const isConfirmed = side === 'w' && request?.state === 'answered';
   const weight = isConfirmed ? SEMIBOLD : REGULAR;
@@ -140,7 +140,7 @@ function lateShape({id, side, text, short, message, mark}, box, {sizes}) {
   const fits = widthOf(text, sizes.labelType) + 0.3 * sizes.labelType <= room;
   const words = fitted(fits ? text : short, room, {
     size: sizes.labelType,
-    least: 0.9 * sizes.leastType,
+    least: sizes.leastType,
     weight: SEMIBOLD,
   });
   const [tone, middle] = [side === 'w' ? 'stake' : 'purple', middleOf(box)];

@@ -105,7 +105,7 @@ export function readShot(ctx, view, time, aimsAt) {
     formula: !showsFormula ? undefined : isInPlayground ? {...facts.settings, note: ''} : model.formula,
     verdict: showsFormula && isInPlayground ? verdictOf(facts, i18n) : undefined,
     isFormulaPointedAt: pointed.includes('remark'),
-    hasApples: direction?.topics?.includes('state'),
+    hasApples: direction?.topics?.includes('state') && direction.pointers?.length !== 0, // without pointers, topics are a guess
     shelves: {hasLabels: false},
     isBroken: scene.isBroken,
   };

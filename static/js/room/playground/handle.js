@@ -10,7 +10,8 @@ import {allSets, coordinatorOf, middleOf, nearestSet} from '../../figure/row/set
 /** @import {Side} from '../../figure/row/model.js' */
 
 const DRAG_PX = 8,
-  THUMB_PX = 44;
+  THUMB_PX = 44,
+  CLEARANCE_PX = 6;
 /** @type {Record<string, number>} */
 const STEPS = {ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1, Home: -Infinity, End: Infinity};
 
@@ -42,7 +43,8 @@ export class Handle {
     const index = sets.findIndex(it => it.join() === aim.join());
     this.shown = {facts, layout, sets, index};
     const height = Math.max(THUMB_PX, seat.box.bottom - seat.box.top);
-    const place = {left, top: seat.y - height / 2, width: right - left, height};
+    const top = Math.max(seat.y - height / 2, layout.header.height + CLEARANCE_PX);
+    const place = {left, top, width: right - left, height};
     for (const [name, px] of Object.entries(place)) el.style.setProperty(name, `${px}px`);
     el.hidden = !playground.mayPlay;
     set(el, {
