@@ -43,6 +43,11 @@ def test_the_lesson_has_the_row_with_apples_for_the_principle(open_page):
     expect(page.locator(".playground")).to_have_count(0)
 
 
+def test_the_lesson_as_text_has_the_row(open_page):
+    page = open_page("/lessons/pigeons/text", ready=False)
+    expect(page.locator(".lt-still .row-server").first).to_contain_text("old")
+
+
 def test_a_lesson_plays_the_way_on_its_stage_and_then_goes_on(open_page):
     page = open_page("/lessons/2pc-blocks#every", ready=False)
     blocked = page.locator("#panel .m-dot.stuck", has_text=re.compile(r"^\s*×\s*w\s*w\s*w\s*$"))

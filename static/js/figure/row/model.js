@@ -52,7 +52,7 @@ import {READER, WRITER, roleOf} from '../../core/roles.js';
  * @property {boolean} [isPointedAt]
  */
 /** A held message beside its replica. `mark` is what the visitor has arranged for it.
- * @typedef {{id: string, side: Side, text: string, short: string, message: number, mark?: string}} Late */
+ * @typedef {{id: string, side: Side, text: string, short: string, message: number, isRival: boolean, mark?: string}} Late */
 /** `unreached` has the replicas that a crash or a cut keeps from a request.
  * @typedef {{servers: Replica[], clients: Client[], overlap: string[], late: Late[], unreached: {id: string, side: Side}[],
  *   formula?: {n: number, w: number, r: number, note: string}}} Model */
@@ -80,6 +80,7 @@ export function modelOf(facts, i18n, aims, roles = {homes: {}, named: []}) {
     late,
     unreached: clients
       .flatMap(it => unreachedBy(facts, it).map(id => ({id, side: it.side})))
+      .filter(({id, side}) => side === 'r' || !written.includes(id)) // in a rival's tab, it would pass for the rival's
       .filter((it, i, all) => ![...late, ...all.slice(0, i)].some(({id, side}) => id === it.id && side === it.side)),
     formula: scene.lens.hidesCounts || scene.lens.isValuesOnly ? undefined : formulaOf(facts, i18n),
   };
@@ -257,6 +258,7 @@ function lateOf(facts, i18n) {
       const value = isAnswer(type) ? '' : valuesOf(fields.versions ?? []);
       return {
         ...{id: isAnswer(type) ? src : dst, side: sideOfMessage({type, fields}), message},
+        isRival: Boolean(value) && toneOf(facts, fields.versions.at(-1)) === 'rival',
         text: value ? say(i18n, 'late', {value}) : say(i18n, isAnswer(type) ? 'late.reply' : 'late.bare'),
         short: value ? say(i18n, 'late.short', {value}) : say(i18n, 'late.bare'),
       };

@@ -135,7 +135,7 @@ function personShape(place, {sizes}) {
 
 /** A late message is crossed out if it is marked to be lost, and solid if it is marked to go on.
  * @param {Shot['late'][0]} late @param {Box} box @param {Layout} layout @returns {Shape} */
-function lateShape({id, side, text, short, message, mark}, box, {sizes}) {
+function lateShape({id, side, text, short, message, isRival, mark}, box, {sizes}) {
   const room = box.right - box.left - sizes.gap;
   const fits = widthOf(text, sizes.labelType) + 0.3 * sizes.labelType <= room;
   const words = fitted(fits ? text : short, room, {
@@ -143,7 +143,7 @@ function lateShape({id, side, text, short, message, mark}, box, {sizes}) {
     least: sizes.leastType,
     weight: SEMIBOLD,
   });
-  const [tone, middle] = [side === 'w' ? 'stake' : 'purple', middleOf(box)];
+  const [tone, middle] = [side === 'r' ? 'purple' : isRival ? 'blue' : 'stake', middleOf(box)];
   const isReleased = mark && mark !== 'drop';
   return group({key: side + id, class: `row-late ${side}`, 'data-message': message, 'data-mark': mark ?? ''}, [
     rectangle(box, sizes.gap, `${isReleased ? 'solid' : 'dashed'} tone-${tone}`),
