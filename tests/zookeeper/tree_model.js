@@ -27,8 +27,7 @@ const SPACES = [
   {width: 390, height: 420, em: 13},
   {width: 360, height: 124, em: 13, isBare: true},
 ];
-const read = name => JSON.parse(readFileSync(new URL(`../../static/i18n/en/${name}.json`, import.meta.url), 'utf8'));
-const texts = {...read('stage'), ...read('later/tree')};
+const texts = JSON.parse(readFileSync(new URL('../../static/i18n/en/later/tree.json', import.meta.url), 'utf8'));
 const i18n = new I18n('en', {load: async () => texts});
 await i18n.ready();
 

@@ -29,7 +29,7 @@ export class TreeStage {
     holder.after(this.frame);
     this.drawing = new Drawing(this.root, ctx);
     this.svg = this.drawing.svg;
-    /** @type {null} */ this.surface = null;
+    /** @type {import('../stage-types.js').Surface|null} */ this.surface = null;
     this.isCalm = false;
     /** @type {Shown|undefined} */ this.shown = undefined;
     this.knife = svg('path', {class: 'zt-cut'}, svg('svg', {class: 'zt-knife', 'aria-hidden': 'true'}, this.root));

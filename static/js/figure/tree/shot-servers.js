@@ -84,5 +84,9 @@ export function majorityOf({model: {view}, i18n: {t}, isUnconcluded, hidden = []
   const voters = serversOf(view).filter(id => stateOf(view, id).role !== 'observing');
   const members = servingIn(view).filter(id => voters.includes(id) && lastLogged(stateOf(view, id)) >= zxid);
   if (2 * members.length <= voters.length || voters.length < 2) return null;
-  return {members, count: t('stage.side', {have: members.length, of: voters.length}), words: t('stage.band.copies')};
+  return {
+    members,
+    count: t('tree.band.count', {have: members.length, of: voters.length}),
+    words: t('tree.band.stored'),
+  };
 }
