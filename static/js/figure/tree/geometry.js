@@ -66,7 +66,7 @@ export function geometryOf(space, needs = {rows: Infinity, seats: 0}) {
       (needs.isShort ? indent + SHORT_NAME_EM * sizes.type : 2 * indent + NAME_EM * sizes.type) +
       1.2 * sizes.face +
       8 * em,
-    right - labelWidth,
+    Math.max(right - labelWidth, 0.62 * right),
   );
   return {
     width,
