@@ -49,10 +49,11 @@ class Facts:
         return {e.node for e in self.pressed.events if e.kind == kind}
 
     def led(self, node: str) -> bool:
-        """Return whether the node led at the press, or came to lead before the button's commands."""
+        """Return whether the node led at the press, or came to lead before the button's commands.
+        A crash wipes its role, so the rules that only a leader applies count too."""
         views = (self.pressed.before, self.view)
-        is_established = bool(self.applied("established", node=node))  # in ZAB, a crash wipes the role
-        return is_established or any(self.state(node, view).get("role") in LEADING for view in views)
+        has_led = bool(self.applied("established", "accept-command", "assign-slot", node=node))
+        return has_led or any(self.state(node, view).get("role") in LEADING for view in views)
 
     def outcomes(self, txn: str) -> set[str]:
         return {self.state(node)["states"].get(txn) for node in self.up} - {None}
