@@ -101,6 +101,7 @@ class Row {
     (size === 'phone' ? this.try.card : this.left).append(this.views);
     (this.isFolded ? this.right : this.left).append(this.try.root);
     (size === 'desk' ? this.right : this.views).prepend(this.servers.root);
+    this.drawTry();
     this.ctx.playhead.changed({transport: true});
   }
 
