@@ -32,7 +32,13 @@ test('a write’s phase counts the copies that its leader knows of, and the boar
   );
   assert.deepEqual([at, failed, steps[1]], [1, false, 'raft.confirmed(n1 2 3)']);
   assert.deepEqual(board.columns[0].foot, {text: 'raft.copies(3)'});
-  assert.deepEqual(slots, {label: 'beat.slots.copies', node: 'n1', need: 3, names: ['n1', 'n2'], entry: {place: 1, era: 2}});
+  assert.deepEqual(slots, {
+    label: 'beat.slots.copies',
+    node: 'n1',
+    need: 3,
+    names: ['n1', 'n2'],
+    entry: {place: 1, era: 2},
+  });
 });
 
 test('copies of an earlier term’s entry are not counted (§5.4.2)', () => {

@@ -86,7 +86,10 @@ test('a listing has every znode or counts it at a folded ancestor, and finds row
 
 test('children are listed by age, or by name', () => {
   const folds = new Folds();
-  const paths = () => listingOf(modelOf(), folds, '', () => []).rows.map(({path}) => path).join(' ');
+  const paths = () =>
+    listingOf(modelOf(), folds, '', () => [])
+      .rows.map(({path}) => path)
+      .join(' ');
   assert.equal(paths(), '/ /b /b/y /b/x /a /a/z');
   folds.toggleOrder();
   assert.equal(paths(), '/ /a /a/z /b /b/x /b/y');
@@ -94,7 +97,12 @@ test('children are listed by age, or by name', () => {
 
 test('an owner stands first beside its znode, others under it while there is room, and the rest on the bench', () => {
   const wish = (name, owned, ...paths) => ({client: {name}, owned, paths});
-  const wishes = [wish('c1', 0, '/a'), wish('c2', 0, '/a', '/b'), wish('c3', 2, '/folded', '/a'), wish('c4', 0, '/', '/a')];
+  const wishes = [
+    wish('c1', 0, '/a'),
+    wish('c2', 0, '/a', '/b'),
+    wish('c3', 2, '/folded', '/a'),
+    wish('c4', 0, '/', '/a'),
+  ];
   const {beside, bench} = placesOf(wishes, path => path !== '/folded', 2);
   const names = clients => clients.map(({name}) => name).join(' ');
   assert.deepEqual([beside.get('/a'), beside.get('/b'), bench].map(names), ['c3 c1', 'c2', 'c4']);

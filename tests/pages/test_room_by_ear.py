@@ -122,7 +122,8 @@ def test_a_blocked_transfer_is_undecided_and_has_its_accounts(open_page):
     wait_to_hear(hands.page, last)
     hands.page.evaluate("spoken.length = 0")
     said = situation(hands.page, "n1 is down.")
-    for words in ("is undecided", "Account A has 4000, and is locked", "Account B has 6000", "in doubt", last):
+    accounts = "Account A has 4000, and is locked", "Account B has 6000"
+    for words in ("is undecided", *accounts, "in doubt", last):
         assert words in said
 
 
