@@ -15,7 +15,7 @@ const LEAST_LEDGE = 0.13;
 const CORNER_PX = 26;
 
 /** Returns the left and right edge of each run of neighbours. @param {string[]} ids @param {Side} side @param {Layout} layout */
-export function tabsOf(ids, side, {seats, step}) {
+function tabsOf(ids, side, {seats, step}) {
   const half = (TAB_SHARES[side] * step) / 2;
   /** @type {{left: number, right: number}[]} */ const tabs = [];
   for (const x of ids.flatMap(id => seats[id]?.x ?? []).sort((a, b) => a - b)) {

@@ -12,7 +12,7 @@ import {CREATE, DELETE, WRITE, allowsAnyone} from './import-acl.js';
 /** What the preview says besides its steps: the text `zk.import.note.KEY`. @typedef {{key: string, path: string, next?: number}} Note */
 /** @typedef {{operations: Record<string, any>[], notes: Note[]}} ImportRequest */
 
-export const MAX_CHANGES = 10_000;
+const MAX_CHANGES = 10_000;
 /** A socket's message may have 2 MiB, and has other fields too. */
 const MAX_COMMAND_BYTES = 2_000_000;
 /** Sequence numbers that one import may use up. Each takes two operations. */
