@@ -241,11 +241,11 @@ class Overlay {
   drawPast(shown) {
     const {t} = this.ctx.i18n;
     const {store} = this.ctx;
-    const {mayDrive, following, player} = this.ctx.playhead;
+    const {mayDrive, following, player, roomPlayer} = this.ctx.playhead;
     const late = Math.max(0, store.now - shown.time),
       events = store.head - shown.seq;
     const now = shown.live || (!events && late < LEAST);
-    const isLedBack = following || player?.beat; // a story comes to the present by itself
+    const isLedBack = following || (player?.beat && player === roomPlayer); // the room's story comes to the present by itself
     hide(this.past, now || (this.isQuiet && (!shown.playing || Boolean(isLedBack))));
     hide(this.facts, !now || this.isQuiet);
     const behind = late < LEAST ? t('stage.past.events', {count: events}) : this.ctx.i18n.span(late);
