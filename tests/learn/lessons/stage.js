@@ -47,7 +47,7 @@ function lookAtNode(seen, model, lens, here) {
 function lookAtApples(seen, {lens, i18n, store}, view) {
   for (const {cells} of lens.board(new Moment(view, lens, view.time, i18n, store), null).rows) {
     for (const kind of cells.holds?.apples ?? []) seen.sign(`${kind === 'hollow' ? 'none' : kind} apple`, true);
-    seen.sign('arcs of the quorums', cells.r);
+    seen.sign('rails of the quorums', cells.r);
   }
 }
 
