@@ -62,8 +62,8 @@ def test_an_old_leaders_rim_keeps_its_count_under_the_last_sentence(browser: Bro
 
 def test_zabs_band_keeps_its_members(browser: Browser) -> None:
     shots = rests(Arranger(browser, "zookeeper"), "interrupt-write")
-    bands = [sorted(shot["majority"]["members"]) for shot in shots if shot["majority"]]
-    assert bands[-2:] == [bands[-1]] * 2
+    bands = [set(shot["majority"]["members"]) for shot in shots if shot["majority"]]
+    assert bands[-2] <= bands[-1], "it only gains those that follow late"
 
 
 def test_an_interrupted_create_spells_its_znode_like_the_client(browser: Browser) -> None:
