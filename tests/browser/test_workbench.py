@@ -204,6 +204,7 @@ def test_the_first_protocol_is_broken_and_the_story_waits_for_its_reader(workben
         judge.click()
         page.get_by_role("button", name="See what broke it").click()
         expect(words).to_contain_text("2 commands to violate “one works”")
+        expect(go).to_have_attribute("data-action", "story.go")  # until then it offers a crash
         go.click()
         expect(words).to_contain_text("n1 crashes")
         go.click()
