@@ -3,7 +3,7 @@
   for (const change of document.getAnimations()) if (change instanceof CSSTransition) change.finish();
   const opacity = el => (el ? getComputedStyle(el).opacity * opacity(el.parentElement) : 1);
   const shown = selector =>
-    [...document.querySelectorAll(`.stage svg :is(${selector})`)].filter(
+    [...document.querySelectorAll(`:is(.stage svg, .zt-svg) :is(${selector})`)].filter(
       el => el.checkVisibility({visibilityProperty: true}) && opacity(el) > 0.2 && el.getBoundingClientRect().width,
     );
   /** Letters are not as high as their line. */

@@ -36,7 +36,8 @@ TWO_SENTENCES = """async () => {
   const [light, grave] = ['light', 'grave'].map(key => ({text: `A ${key} sentence, quite long. `}));
   const said = ['1200px', '330px'].map(width => {
     Object.assign(root.style, {width, flex: 'none'});
-    new Caption(root, {lens}).drawSpeech({parts: [light, grave], brief: [grave], source: ''});
+    const caption = new Caption(root, {lens, playhead: {shown: {}}});
+    caption.drawSpeech({parts: [light, grave], brief: [grave], source: ''});
     return [...root.querySelectorAll('.caption-words')].at(-1).textContent.match(/light|grave/g);
   });
   root.remove();

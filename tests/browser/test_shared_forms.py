@@ -72,7 +72,7 @@ def check_svg(page):
     file = saved(page, "SVG")
     drawing, words = file.decode(), "".join(fromstring(file).itertext())
     assert "Figure <b>8</b> 🙂" in words
-    assert [it for it in ("reaches only", "n3 crashes", "waiting") if it not in words] == []
+    assert [it for it in ("reaches only", "n3 crashes", "no answer") if it not in words] == []
     assert "term 2" not in words
     assert drawing.count("textLength") == drawing.count('lengthAdjust="spacingAndGlyphs"') > 0
     assert not re.search(r"class=|var\(|<style>(?!@font-face)|color\(", drawing)

@@ -16,7 +16,7 @@ from tests.people.stages import lesson, to_the_end
 from tests.sweeping import sampled
 
 CLASHES = Path(__file__).with_name("clashes.js").read_text(encoding="utf-8")
-DRAWN = "document.querySelector('.stage svg').innerHTML"
+DRAWN = "document.querySelector('.stage svg, .zt-svg').innerHTML"
 STEPS = ["zk-barrier#two", "kafka-acks#shrink", "zk-hdfs#epoch", "transfer#isolated"]
 FROM_N3_PX = """shelf => {
   const a = shelf.getBoundingClientRect();
