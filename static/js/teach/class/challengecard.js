@@ -30,7 +30,7 @@ export class ChallengeCard {
     const {isInShop, lesson} = step.challenge;
     await Promise.all([isInShop || desk.follower?.explore(start), desk.say('try', {step: step.id})]);
     if (isInShop) location.assign(shopAddress(lesson, step.id, desk.id));
-    else this.focusFirstMove();
+    else requestAnimationFrame(() => this.focusFirstMove()); // the stage may be hidden until the page is drawn
   }
 
   focusFirstMove() {
