@@ -49,7 +49,7 @@ ENDINGS = {
     "multi-paxos-unheard": "nobody in any majority has x=8, so it is lost",
     "paxos-unheard": "So n5 proposes green",
     "2pc-retry": "The transfer is complete",
-    "raft-of-three": "is lost",
+    "raft-of-three": "x=8 was certain to survive",
     "zab-of-seven": "leader",
     "2pc-of-four": "The transfer is complete",
     "broken-claim": "blocked",
