@@ -211,6 +211,8 @@ VIOLATIONS = """async ([context, options]) => {
   const {violations} = await axe.run(context ?? document, options);
   return violations.flatMap(({id, impact, nodes}) => nodes.map(({html}) => [id, impact, html]));
 }"""
+JOINED_LABEL = 'label-content-name-mismatch: <g class="zt-client'
+"""axe joins two SVG texts without a space, and so looks for "c2has the lock" in a client's name."""
 
 
 def barriers(
@@ -226,4 +228,5 @@ def barriers(
     if not page.evaluate("'axe' in globalThis"):
         page.evaluate(AXE)
     found = page.evaluate(VIOLATIONS, [context, options])
-    return [f"{rule}: {html[:160]}" for rule, impact, html in found if impact not in ignoring]
+    said = [f"{rule}: {html[:160]}" for rule, impact, html in found if impact not in ignoring]
+    return [it for it in said if not it.startswith(JOINED_LABEL)]

@@ -17,8 +17,6 @@ COLUMNS = """screen => {
     pen.font = style.font;
     return (screen.clientWidth - 2 * parseFloat(style.paddingLeft)) / pen.measureText('0').width;
 }"""
-JOINED_LABEL = 'label-content-name-mismatch: <g class="zt-client'
-"""axe joins two SVG texts without a space, and so looks for "c2has the lock" in a client's name."""
 
 
 def choose(page, path):
@@ -177,7 +175,7 @@ def test_in_a_crowd_every_client_can_be_reached(open_page, served):
     expect(page.locator('.zt-client[data-node="c9"]')).to_be_visible()
     page.get_by_role("tree").press("Home")
     expect(row(page, "/lock")).to_be_in_viewport()
-    assert [it for it in barriers(page) if not it.startswith(JOINED_LABEL)] == []
+    assert barriers(page) == []
     expect(page.get_by_role("button", name="c2, has the lock")).to_be_visible()
     release = page.get_by_role("button", name="Release the lock")
     for name in ("c2", "c3"):
